@@ -82,6 +82,6 @@ export class AnswerArrows {
   }
 
   private isStore(id: string): boolean {
-    return this.components.get(id)?.kind.lineage.some(({ name }) => name === STORE_KIND || name === 'cache') === true;
+    return this.components.get(id)?.kind.standardKinds.some((name) => name === STORE_KIND || name === 'cache') === true;
   }
 }

@@ -156,9 +156,9 @@ export class Architectures {
     // A broken statement can hide the declaration of a name. So until the syntax is correct, only those other findings are reported that
     // are certain.
     const otherFindings = hasSyntaxErrors || ofFailedImports ? new Report() : report;
-    checkNameConflicts(documents, symbols.documents.length > 0 ? symbols.library : [], otherFindings);
+    checkNameConflicts(documents, otherFindings);
     for (const each of documents) {
-      checkKinds(each, symbols, kinds, otherFindings);
+      checkKinds(each, symbols, kinds, types, otherFindings);
       // When all names are known, these checks do not depend on the importing file.
       const checks = this.fileChecks.get(each, () => ({ hasPassed: false }));
       if (checks.hasPassed) continue;

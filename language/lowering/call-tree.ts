@@ -226,13 +226,13 @@ export class CallTreeBuilder {
   }
 
   private isOfKind(id: string, kind: string): boolean {
-    return this.components.get(id)?.kind.lineage.some(({ name }) => name === kind) === true;
+    return this.components.get(id)?.kind.standardKinds.includes(kind) === true;
   }
 
   /** Reports a component that cannot be called, and returns false for it. */
   private canBeCalled(path: Path, id: string): boolean {
     const kind = this.components.get(id)?.kind;
-    if (!kind?.lineage.some(({ name = '' }) => CANNOT_BE_CALLED.includes(name))) return true;
+    if (!kind?.standardKinds.some((name) => CANNOT_BE_CALLED.includes(name))) return true;
     const advice = this.isOfKind(id, USERS_KIND)
       ? `. A response needs no call; a message over their open connections is \`${id}: ${PUSH}\``
       : '';
@@ -443,8 +443,7 @@ export class CallTreeBuilder {
     const database = path && this.componentAt(path);
     if (path === undefined || database === undefined || from === undefined) return null;
     const kind = this.components.get(database)?.kind;
-    if (!kind || kind.lineage.some(({ name }) => name === TRANSACTIONAL_KIND))
-      return { step: 'transaction', from, database, steps, source };
+    if (!kind || kind.standardKinds.includes(TRANSACTIONAL_KIND)) return { step: 'transaction', from, database, steps, source };
     this.context.report.error(
       'wrong-kind',
       `A transaction needs ${withArticle(TRANSACTIONAL_KIND)}, but \`${database}\` is ${withArticle(kind.kind.name ?? '')}`,

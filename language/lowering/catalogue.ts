@@ -28,7 +28,7 @@ export class Catalogues {
   ) {}
 
   of(symbols: VisibleSymbols): Catalogue {
-    return { kinds: [...symbols.kinds()].map((kind) => this.kind(kind)) };
+    return { kinds: [...new Set([...symbols.kinds(), ...symbols.standardKinds()])].map((kind) => this.kind(kind, symbols)) };
   }
 
   /** The text of the comment before a declaration, without its stars. */
@@ -36,10 +36,10 @@ export class Catalogues {
     return removeStars(this.comments().getComment(node) ?? '');
   }
 
-  private kind(kind: KindDeclaration): Lowered {
+  private kind(kind: KindDeclaration, symbols: VisibleSymbols): Lowered {
     const known = this.builtin.get(kind);
     if (known) return known;
-    const lowered = this.lower(this.kinds.of(kind));
+    const lowered = this.lower(this.kinds.of(kind), symbols);
     if (lowered.builtin) this.builtin.set(kind, lowered);
     return lowered;
   }
@@ -49,7 +49,7 @@ export class Catalogues {
     return doc === '' ? null : doc;
   }
 
-  private lower(table: KindTable): Lowered {
+  private lower(table: KindTable, symbols: VisibleSymbols): Lowered {
     const { kind, lineage } = table;
     const libraryKind = lineage.find((each) => isLibrary(AstUtils.getDocument(each).uri));
     const builtin = libraryKind === kind;
@@ -59,7 +59,7 @@ export class Catalogues {
       name: kind.name ?? '',
       abstract: kind.abstract,
       extends: kind.base?.$refText ?? null,
-      lineage: lineage.flatMap(({ name }) => name ?? []),
+      lineage: symbols.lineageNames(lineage),
       family: libraryKind ? familyOf(AstUtils.getDocument(libraryKind).uri) : '',
       get doc() {
         return texts().doc;
@@ -97,7 +97,7 @@ export class Catalogues {
     return {
       properties: all.filter(({ name }) => keyIn(table, name) === name),
       aliases: all.filter(({ name }) => keyIn(table, name) !== name),
-      metrics: [...table.metrics.values()].map((metric) => this.metric(metric)),
+      metrics: [...table.metrics.values()].map((metric) => this.metric(metric, table)),
     };
   }
 
@@ -118,7 +118,7 @@ export class Catalogues {
     };
   }
 
-  private metric(metric: AstMetric): MetricDeclaration {
+  private metric(metric: AstMetric, table: KindTable): MetricDeclaration {
     const texts = once(() => ({ doc: this.doc(metric) }));
     return {
       name: metric.name ?? '',
@@ -127,6 +127,7 @@ export class Catalogues {
         return texts().doc;
       },
       declaredBy: declaredBy(metric),
+      ...(table.hiddenMetrics.has(metric.name ?? '') && { hidesStandard: true }),
     };
   }
 }

@@ -1,5 +1,4 @@
 // Lists the instances of all component statements. A composite gets an instance of each inner component of its kind.
-import { isAddedKind } from '../references/added-kinds.js';
 import { memoiseByObject } from '../../src/base/index.js';
 import { isComponent, isKindDeclaration, type Component, type KindDeclaration } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';
@@ -11,6 +10,7 @@ import type { LoweringContext } from './lowering-context.js';
 import { isEmptyEnvironment } from '../references/environments.js';
 import { isBoxKind } from '../references/drawn.js';
 import { replacementFix } from '../validation/report.js';
+import { isStandard } from '../workspace/library.js';
 
 /** Maximum number of components after composites are expanded. Composites within composites multiply. */
 const MAX_COMPONENTS = 100_000;
@@ -68,7 +68,7 @@ export class ComponentExpansion {
         .flatMap(({ name }) => name ?? []);
       const hint = fitting.length > 0 ? `, for example \`${fitting.slice(0, 4).join('`, `')}\`` : '';
       const problem = `\`${kind.name ?? ''}\` is abstract: use a kind that extends it${hint}`;
-      const isTag = kind.name === 'tag' && isAddedKind(kind);
+      const isTag = kind.name === 'tag' && isStandard(kind);
       this.context.report.error('abstract-kind', isTag ? 'A tag is declared on a line of its own, outside of all braces' : problem, {
         node,
         property: 'kind',
@@ -76,7 +76,7 @@ export class ComponentExpansion {
     }
     const members = nestedComponentsOf(node);
     const nested = members[0];
-    if (nested && instance.kind.lineage.some(({ name = '' }) => CANNOT_CONTAIN.includes(name))) {
+    if (nested && instance.kind.standardKinds.some((name) => CANNOT_CONTAIN.includes(name))) {
       this.context.report.error('wrong-kind', `\`${id}\` cannot contain components: it is ${withArticle(kind.name ?? '')}`, {
         node: nested,
         property: 'name',

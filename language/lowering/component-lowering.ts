@@ -1,10 +1,7 @@
 // Lowers the instance of a component to the model: evaluates its properties over the defaults of its kind, and caches the result.
-import { AstUtils } from 'langium';
 import { memoiseByObject } from '../../src/base/index.js';
-import { copyTable, ownEngineKey, table, type Component as Lowered, type Value, type WrittenProperty } from '../../src/model/index.js';
+import { copyTable, table, type Component as Lowered, type Value, type WrittenProperty } from '../../src/model/index.js';
 import type { Component, KindDeclaration, Path, Property } from '../generated/ast.js';
-import { hidesAddedEngine } from '../references/added-engines.js';
-import { hidesAddedKind } from '../references/added-kinds.js';
 import { isComposite } from '../references/composites.js';
 import type { KindTable } from '../references/kinds.js';
 import { isExternalKind } from '../references/external-services.js';
@@ -20,22 +17,21 @@ import { taggedOf } from './tags.js';
 import { originOf } from './value-origin.js';
 import { ZONE, zoneIn } from './zones.js';
 import { markOf } from './assumptions.js';
-import { isLibrary } from '../workspace/library.js';
+import { isStandard } from '../workspace/library.js';
 import { applyEngineDefaults } from './engine-defaults.js';
 import { applyWorkload } from './workloads.js';
 import { keyIn } from '../references/spellings.js';
 import { withoutAliases } from './spellings.js';
 import { ComponentPlacement } from './component-placement.js';
 import type { DesignComponents } from './incremental.js';
+import { withAbout } from './about.js';
 
 /** Defaults that refer to other properties or to inner components. They are evaluated for each component. */
 const dependentDefaultsOf = memoiseByObject((kind: KindTable) => [...kind.defaults].filter(([, value]) => dependsOnComponent(value)));
 
 /** The defaults that the kinds of the design set. */
 const ownDefaultsOf = memoiseByObject((kind: KindTable): Pick<Lowered, 'setByKind'> => {
-  const setByKind = [...kind.defaults].flatMap(([name, value]) =>
-    isLibrary(AstUtils.getDocument(value).uri) ? [] : loweredName(kind, keyIn(kind, name)),
-  );
+  const setByKind = [...kind.defaults].flatMap(([name, value]) => (isStandard(value) ? [] : loweredName(kind, keyIn(kind, name))));
   return setByKind.length > 0 ? { setByKind } : {};
 });
 
@@ -89,24 +85,24 @@ export class ComponentLowering {
     const { node, id, kind, parent } = instance;
     const nestedIn = this.placement.nestingOf(instance);
     const composite = isComposite(kind);
-    const properties = copyTable(this.defaultsOf(kind));
-    const written: WrittenProperty[] = [];
+    const values = copyTable(this.defaultsOf(kind));
+    const statements: WrittenProperty[] = [];
     const stated = statedPropertiesOf(instance, this.components.overrides);
     for (const member of stated) {
       const lowered = this.property(member, parent);
       if (!lowered) continue;
-      written.push(lowered.written);
-      if (lowered.value !== undefined) properties[lowered.written.name] = lowered.value;
+      statements.push(lowered.written);
+      if (lowered.value !== undefined) values[lowered.written.name] = lowered.value;
     }
     for (const [name, value] of dependentDefaultsOf(kind)) {
-      if (written.some((each) => each.name === name)) continue;
+      if (statements.some((each) => each.name === name)) continue;
       const type = kind.properties.get(name)?.type;
       const data =
         type && context.evaluation.evaluate(value, context.types.of(type), evaluationContext(context, this.components, instance));
-      if (data !== undefined) properties[name] = data;
+      if (data !== undefined) values[name] = data;
     }
-    const { engine } = properties;
-    if (typeof engine === 'string' && hidesAddedEngine(kind, engine)) properties.engine = ownEngineKey(engine);
+    const settings = withOwnNames(kind, { properties: values, written: statements }, () => this.standardDefaults(kind));
+    const { properties, written } = settings;
     applyEngineDefaults(properties, kind, written);
     applyWorkload(properties, kind, written);
     const zone = this.placement.zoneOf(instance);
@@ -125,15 +121,10 @@ export class ComponentLowering {
       name: node.name ?? '',
       title: node.title ?? null,
       kind: kind.kind.name ?? '',
-      lineage: kind.lineage.flatMap((each) =>
-        each.name === undefined || (composite && each.name === SERVER_KIND) || hidesAddedKind(each) ? [] : each.name,
-      ),
+      lineage: context.symbols.lineageNames(kind.lineage).filter((name) => !composite || name !== SERVER_KIND),
       parent: parent?.id ?? null,
       container: isExternalKind(kind) ? null : container,
-      ...withoutAliases(
-        kind,
-        withOwnNames(kind, properties, written, () => this.standardDefaults(kind, properties.engine)),
-      ),
+      ...withoutAliases(kind, { ...settings, ...withAbout(properties, (name) => !isStandard(kind.properties.get(name))) }),
       ...(properties.tagged !== undefined && taggedOf(stated, ...kind.lineage.map(({ members }) => members))),
       ...ownDefaultsOf(kind),
       source: spanOf(node),
@@ -156,7 +147,7 @@ export class ComponentLowering {
     };
     const type = declaration.ref?.type;
     if (!type) return { written, value: undefined };
-    const zone = written.name === PLACE_PROPERTY ? zoneIn(value) : null;
+    const zone = written.name === PLACE_PROPERTY && isStandard(declaration.ref) ? zoneIn(value) : null;
     if (zone) {
       // The region must have the zone. That is checked in every run.
       this.components.globalReads++;
@@ -187,13 +178,9 @@ export class ComponentLowering {
     return known;
   }
 
-  /** The defaults of the nearest standard kind, for an engine. */
-  private standardDefaults({ kind, lineage, properties }: KindTable, engine: Value | undefined): Readonly<Record<string, Value>> {
-    const standard = this.context.kinds.of(lineage.find((each) => isLibrary(AstUtils.getDocument(each).uri)) ?? kind);
-    const defaults = copyTable(this.defaultsOf(standard));
-    if (engine !== undefined && properties.get('engine') === standard.properties.get('engine')) defaults.engine = engine;
-    applyEngineDefaults(defaults, standard, []);
-    return defaults;
+  /** The defaults of the nearest standard kind. */
+  private standardDefaults({ kind, lineage }: KindTable): Readonly<Record<string, Value>> {
+    return this.defaultsOf(this.context.kinds.of(lineage.find(isStandard) ?? kind));
   }
 
   private evaluateDefaults(kind: KindTable): Readonly<Record<string, Value>> {

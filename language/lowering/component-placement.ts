@@ -37,7 +37,7 @@ export class ComponentPlacement {
   placingSystem({ outer, kind }: ComponentInstance): ComponentInstance | null {
     let system = outer;
     while (system?.isSystem && !this.placeProperty(system)) system = system.outer;
-    return system?.isSystem && !kind.lineage.some(({ name }) => name === PLACE_KIND) ? system : null;
+    return system?.isSystem && !kind.standardKinds.includes(PLACE_KIND) ? system : null;
   }
 
   /** The container that a component without one gets from a system around it, or from its composite. */

@@ -114,7 +114,7 @@ export class Components implements ComponentIds {
 
   /** The mode of a call. A queue does not wait for its consumers, whichever arrow is written. */
   modeOf({ arrow }: Hop, caller: string): 'sync' | 'async' {
-    return arrow === '~>' || this.get(caller)?.kind.lineage.some(({ name }) => name === QUEUE_KIND) ? 'async' : 'sync';
+    return arrow === '~>' || this.get(caller)?.kind.standardKinds.includes(QUEUE_KIND) ? 'async' : 'sync';
   }
 
   /** The inner component at which calls enter a composite, when there is only one. Any other component is its own entry. */
@@ -133,7 +133,10 @@ export class Components implements ComponentIds {
 
   /** The component that is the value of a composite's property. */
   private componentValue(property: PropertyDeclaration, owner: Owner): string | undefined {
-    const value = property.type && this.propertyValue(property, this.context.types.of(property.type), owner);
+    if (!property.type) return undefined;
+    const shape = this.context.types.of(property.type);
+    // The name of a kind is an error here, although it is a word of the property.
+    const value = this.propertyValue(property, shape.standardNames.size > 0 ? { ...shape, standardNames: new Map() } : shape, owner);
     return typeof value === 'string' && this.byId.has(value) ? value : undefined;
   }
 
@@ -141,9 +144,7 @@ export class Components implements ComponentIds {
   get formsDefaultFlow(): boolean {
     const { symbols, documents } = this.context;
     const starts = (connections: KindTable['connections'], owner: Owner): boolean =>
-      connections.some(
-        ({ from }) => this.get(from && this.of(from, owner))?.kind.lineage.some(({ name }) => name === SOURCE_KIND) === true,
-      );
+      connections.some(({ from }) => this.get(from && this.of(from, owner))?.kind.standardKinds.includes(SOURCE_KIND) === true);
     return (
       symbols.hasDefaultFlow &&
       (documents.some((each) => starts(symbolTableOf(each.parseResult.value).connections, null)) ||

@@ -4,7 +4,7 @@ import type { Components } from './components.js';
 
 /** Marks such balancers in the flow that the connections form. */
 export function withEqualTargets(steps: readonly FlowStep[], components: Components): FlowStep[] {
-  const isOfKind = (id: string, kind: string): boolean => components.get(id)?.kind.lineage.some(({ name }) => name === kind) === true;
+  const isOfKind = (id: string, kind: string): boolean => components.get(id)?.kind.standardKinds.includes(kind) === true;
   const marked = (call: CallStep): CallStep => {
     const targets = callsAmong(call.then);
     const hasEqualTargets =

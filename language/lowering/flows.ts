@@ -26,12 +26,12 @@ export function lowerFlow(flow: Flow, owner: Owner, context: LoweringContext, co
   const start = components.get(origin);
   if (start && !isSource(start) && !start.isBox && !start.isSystem) {
     const sources = [...context.symbols.kinds()].filter(
-      (each) => !each.abstract && context.kinds.of(each).lineage.some((base) => base.name === SOURCE_KIND),
+      (each) => !each.abstract && context.kinds.of(each).standardKinds.includes(SOURCE_KIND),
     );
     const examples = sources.length > 0 ? sources.map(({ name }) => `\`${name ?? ''}\``) : [`\`${SOURCE_KIND}\``];
     context.report.error(
       'flow-origin',
-      `A flow must start at ${examples.join(' or ')}, not at the ${start.kind.kind.name ?? ''} \`${origin}\`. ${originAdvice(origin, start.kind.lineage)}`,
+      `A flow must start at ${examples.join(' or ')}, not at the ${start.kind.kind.name ?? ''} \`${origin}\`. ${originAdvice(origin, start.kind.standardKinds)}`,
       first,
     );
   }
@@ -52,8 +52,8 @@ export function lowerFlow(flow: Flow, owner: Owner, context: LoweringContext, co
 }
 
 /** The work behind a queue belongs to the flow that publishes its messages. */
-function originAdvice(origin: string, lineage: readonly { readonly name?: string | undefined }[]): string {
-  const is = (kind: string): boolean => lineage.some(({ name }) => name === kind);
+function originAdvice(origin: string, kinds: readonly string[]): string {
+  const is = (kind: string): boolean => kinds.includes(kind);
   if (is('message_queue'))
     return `Move these steps into the flow that publishes to it, after \`-> ${origin}: publish\`. For messages from outside, start with \`USERS -> ${origin}: publish\``;
   if (is('worker')) return `Move these steps into the flow that publishes its messages, after a line \`QUEUE ~> ${origin}\``;
@@ -116,5 +116,5 @@ export function defaultFlow(
 
 /** True if a component sends requests of its own. */
 export function isSource({ kind }: ComponentInstance): boolean {
-  return kind.lineage.some(({ name }) => name === SOURCE_KIND);
+  return kind.standardKinds.includes(SOURCE_KIND);
 }

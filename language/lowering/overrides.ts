@@ -140,7 +140,7 @@ export class Overrides {
     if (!target?.target?.ref) return;
     let start = target;
     while (start.receiver?.receiver) start = start.receiver;
-    if (!kind.lineage.some(({ name }) => name === PLAN_KIND))
+    if (!kind.standardKinds.includes(PLAN_KIND))
       this.context.report.error('wrong-target', 'Only an environment or a recovery plan can override properties', target);
     else if (standbyRegionIn(start) === undefined || !isComponent(target.target.ref))
       this.context.report.error(

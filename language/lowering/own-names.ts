@@ -1,34 +1,43 @@
-import { ABOUT_PROPERTIES, table, type Component, type Fields, type Value, type WrittenProperty } from '../../src/model/index.js';
-import { isAddedProperty, redeclaredIn } from '../references/added-properties.js';
+// Keeps the properties that a design's kinds declare apart from standard ones of the same name.
+import { ABOUT_PROPERTIES, ownEngineKey, table, type Fields, type Value, type WrittenProperty } from '../../src/model/index.js';
+import { hidesStandardProperty } from '../references/composites.js';
 import type { KindTable } from '../references/kinds.js';
 import { SYSTEM } from '../references/systems.js';
-import { withAbout } from './about.js';
 
-/**
- * Keeps the properties of a design's own kind apart from standard ones of the same name. One that a standard kind would read gets the name
- * of the kind as a prefix: `rails.workers`. The standard property keeps its default.
- */
-export function withOwnNames(
-  kind: KindTable,
-  all: Fields,
-  written: readonly WrittenProperty[],
-  standardDefaults: () => Fields,
-): Pick<Component, 'properties' | 'written' | 'about' | 'icon' | 'fitted' | 'redeclared'> {
-  const lowered = withAbout(all, (name) => !isAddedProperty(kind.properties.get(name)));
-  const own = prefixedIn(kind);
-  if (own.length === 0) return { ...lowered, written };
-  const nameOf = (name: string): string => loweredName(kind, name, own);
-  const renamed = table<Value>();
-  for (const [name, value] of Object.entries(lowered.properties)) if (value !== undefined) renamed[nameOf(name)] = value;
-  for (const [name, value] of Object.entries(standardDefaults())) if (value !== undefined && own.includes(name)) renamed[name] = value;
-  return { ...lowered, redeclared: own, properties: renamed, written: written.map((each) => ({ ...each, name: nameOf(each.name) })) };
+const ENGINE = 'engine';
+
+interface Settings {
+  readonly properties: Record<string, Value>;
+  readonly written: readonly WrittenProperty[];
+  readonly redeclared?: readonly string[];
 }
 
-function prefixedIn(kind: KindTable): readonly string[] {
-  return redeclaredIn(kind).filter((name) => name !== SYSTEM && !ABOUT_PROPERTIES.includes(name));
+/** Gives each such property the name of the kind as a prefix: `rails.workers`. The standard property keeps its default. */
+export function withOwnNames(kind: KindTable, settings: Settings, standardDefaults: () => Fields): Settings {
+  if (kind.hiddenProperties.size === 0) return settings;
+  const properties = table<Value>();
+  for (const [name, value] of Object.entries(settings.properties)) properties[loweredName(kind, name)] = value;
+  const redeclared = [...kind.hiddenProperties.keys()].filter((name) => isPrefixed(kind, name));
+  const defaults = standardDefaults();
+  for (const name of redeclared) if (defaults[name] !== undefined) properties[name] = defaults[name];
+  const engine = ownEngineOf(kind, properties[ENGINE]) ?? defaults[ENGINE];
+  if (kind.hiddenProperties.has(ENGINE) && engine !== undefined) properties[ENGINE] = engine;
+  const written = settings.written.map((each) => ({ ...each, name: loweredName(kind, each.name) }));
+  return { properties, written, ...(redeclared.length > 0 && { redeclared }) };
 }
 
 /** The name of a property of a kind in the model. */
-export function loweredName(kind: KindTable, name: string, own: readonly string[] = prefixedIn(kind)): string {
-  return own.includes(name) ? `${kind.kind.name ?? ''}.${name}` : name;
+export function loweredName(kind: KindTable, name: string): string {
+  return isPrefixed(kind, name) ? `${kind.kind.name ?? ''}.${name}` : name;
+}
+
+/** No analysis reads a description or `system` from the properties. An own `engine` names software that Spandrel does not know. */
+function isPrefixed(kind: KindTable, name: string): boolean {
+  return hidesStandardProperty(kind, name) && name !== SYSTEM && name !== ENGINE && !ABOUT_PROPERTIES.includes(name);
+}
+
+function ownEngineOf({ hiddenProperties }: KindTable, value: Value | undefined): string | undefined {
+  if (typeof value !== 'string') return undefined;
+  const standard = hiddenProperties.get(ENGINE)?.type?.options ?? [];
+  return standard.some((each) => each.$type === 'NamedType' && each.word?.$refText === value) ? ownEngineKey(value) : value;
 }

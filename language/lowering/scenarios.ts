@@ -174,7 +174,7 @@ function checkTarget(fault: Fault, path: Path, id: string, context: LoweringCont
   }
   const fitting = FAULT_TARGETS.get(action);
   const kind = components.get(id)?.kind;
-  if (!fitting || !kind || kind.lineage.some(({ name }) => name !== undefined && fitting.includes(name))) return;
+  if (!fitting || !kind || kind.standardKinds.some((name) => fitting.includes(name))) return;
   const expected = fitting.map(describeKind);
   context.report.error(
     'wrong-kind',

@@ -1,5 +1,14 @@
 import type { AstNode } from 'langium';
-import { convertedText, copyTable, valueFor, type Component, type Spelling, type Value, type WrittenProperty } from '../../src/model/index.js';
+import {
+  type Fields,
+  convertedText,
+  copyTable,
+  valueFor,
+  type Component,
+  type Spelling,
+  type Value,
+  type WrittenProperty,
+} from '../../src/model/index.js';
 import type { KindTable } from '../references/kinds.js';
 import { defaultName, spellingIn, spellingsOf, otherName } from '../references/spellings.js';
 import type { Report } from '../validation/report.js';
@@ -11,13 +20,20 @@ export function withoutAliases<T extends Pick<Component, 'properties' | 'written
     const { alias, property } = spelling;
     const { [alias]: given, ...others } = properties;
     const stated = written.findLast(({ name }) => name === alias || name === property)?.name;
-    const source = stated ?? (spellingIn(kind, alias) ? defaultName(kind, spelling) : alias);
+    const source = stated ?? sourceOfDefault(kind, spelling, properties);
     const value = source === alias && given !== undefined ? valueFor(property, spelling, given) : undefined;
     const text = value === given ? undefined : convertedText(spelling, value);
     properties = copyTable(value === undefined ? others : { ...others, [property]: value });
     written = written.map((each) => (each.name === alias ? { ...withText(each, text), name: property, alias } : each));
   }
   return { ...lowered, properties, written };
+}
+
+/** The name whose default counts. A kind of the design that declares one of the names can still set the other. */
+function sourceOfDefault(kind: KindTable, spelling: Spelling, properties: Fields): string {
+  const { alias, property } = spelling;
+  if (spellingIn(kind, alias)) return defaultName(kind, spelling);
+  return kind.hiddenProperties.has(alias) && properties[property] !== undefined ? property : alias;
 }
 
 function withText(written: WrittenProperty, text: string | undefined): WrittenProperty {

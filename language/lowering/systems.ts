@@ -1,13 +1,13 @@
 import { memoiseByObject } from '../../src/base/index.js';
 import { copyTable, isKind, type Architecture, type Component, type System } from '../../src/model/index.js';
 import { isExternalKind } from '../references/external-services.js';
-import { isAddedProperty } from '../references/added-properties.js';
 import { isSystem, SYSTEM, systemPropertyOf } from '../references/systems.js';
 import { PLACE_KIND } from '../references/well-known-kinds.js';
 import type { Report } from '../validation/report.js';
 import type { ComponentInstance } from './component-instance.js';
 import type { Components } from './components.js';
 import { boxOf } from './drawn.js';
+import { isStandard } from '../workspace/library.js';
 
 /** Maximum depth of nested systems. */
 const MAX_SYSTEMS_DEEP = 100;
@@ -83,7 +83,7 @@ export function withSystems(
 
 /** False when a kind of the design declares the property `system` itself. */
 function hasStandardProperty({ kind }: ComponentInstance): boolean {
-  return isAddedProperty(kind.properties.get(SYSTEM));
+  return isStandard(kind.properties.get(SYSTEM));
 }
 
 /** A component without the property `system`. It stays the same object from one keystroke to the next. */

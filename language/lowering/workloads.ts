@@ -9,9 +9,9 @@ import {
   type Value,
   type WrittenProperty,
 } from '../../src/model/index.js';
-import { isAddedProperty } from '../references/added-properties.js';
 import type { KindTable } from '../references/kinds.js';
-import { isStandard, namesOf } from './engine-defaults.js';
+import { hasStandardDefault } from './engine-defaults.js';
+import { isStandard } from '../workspace/library.js';
 
 /** The memory at which a function has one vCPU (AWS Lambda guide, “Configure Lambda function memory”). */
 const ONE_PROCESSOR = 1769 * 2 ** 20;
@@ -19,15 +19,15 @@ const ONE_PROCESSOR = 1769 * 2 ** 20;
 /** Sets `time`, and leaves in `workload` only the words that gave a time: one for all of it, or one for each entry. */
 export function applyWorkload(properties: Record<string, Value>, kind: KindTable, written: readonly WrittenProperty[]): void {
   const { workload, time, memory } = properties;
-  if (workload === undefined || !isAddedProperty(kind.properties.get('workload'))) return;
-  const lineage = namesOf(kind);
+  if (workload === undefined || !isStandard(kind.properties.get('workload'))) return;
+  const lineage = kind.standardKinds;
   const isStore = !possibleWorkloads(lineage);
   const slowdown = lineage.includes('function') && typeof memory === 'number' && memory > 0 ? Math.max(1, ONE_PROCESSOR / memory) : 1;
   const timeOf = (word: Value | undefined): Fields | undefined => {
     const known = WORKLOADS.find((each) => each === word);
     return known && copyTable(workloadDistribution(isStore ? 'store_aggregation' : known, slowdown, typeof workload === 'object'));
   };
-  const isStated = !isStandard(kind, 'time') || written.some(({ name }) => name === 'time');
+  const isStated = !hasStandardDefault(kind, 'time') || written.some(({ name }) => name === 'time');
   const whole = isStated || isStore ? undefined : timeOf(workload);
   if (whole) {
     properties.time = whole;

@@ -47,7 +47,7 @@ export class ArchLexer extends DefaultLexer {
     return result;
   }
 
-  /** Runs a parser for a design that has its own meaning for some keywords; see workspace/own-functions.ts. */
+  /** Runs a parser for a design that has its own meaning for some keywords; see workspace/own-keywords.ts. */
   withOwnWords<T>(words: readonly OwnWord[], parse: () => T): T {
     this.ownWords = words;
     try {

@@ -4,7 +4,7 @@ type Token = LexerResult['tokens'][number];
 
 /**
  * Finds the tokens at which `tag` is a keyword: the start of a declaration outside of all brackets, and `tag(` in a view. Any other `tag`
- * is a name. A design with a kind of that name declares no tags; workspace/own-functions.ts finds such a kind in the imports.
+ * is a name. A design with a kind of that name declares no tags; workspace/own-keywords.ts finds such a kind in the imports.
  */
 export function tagKeywords(tokens: readonly Token[], isWord: (token: Token) => boolean, hasOwnKind: boolean): ReadonlySet<Token> {
   const keywords = new Set<Token>();

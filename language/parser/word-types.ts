@@ -73,8 +73,11 @@ const PREPOSITIONS = new Set(['from', 'to', 'of', 'by', 'for']);
 export const COMPARISONS: ReadonlySet<string> = new Set(['<', '<=', '>', '>=', '==']);
 const WORD = /^[a-z]+$/;
 
-/** A keyword to which a design of an earlier release can give its own meaning; see workspace/own-functions.ts. */
-export type OwnWord = 'assumed' | 'else' | 'tag';
+/** A name of the design that is also a keyword; see workspace/own-keywords.ts. */
+export interface OwnWord {
+  readonly is: 'kind' | 'constant' | 'function';
+  readonly word: string;
+}
 
 /**
  * Determines for every word whether it is a keyword or a name, and which type of name. It uses only the adjacent words. So the grammar
@@ -82,10 +85,16 @@ export type OwnWord = 'assumed' | 'else' | 'tag';
  * tokens in place.
  */
 export function classifyWords(all: readonly Token[], types: WordTypes, own: readonly OwnWord[]): void {
-  const tags = tagKeywords(all, (token) => isWord(token, types), own.includes('tag'));
+  const ownKinds = own.flatMap(({ is, word }) => (is === 'kind' ? word : []));
+  const tags = tagKeywords(all, (token) => isWord(token, types), ownKinds.includes('tag'));
   for (const token of all) if (token.image === 'tag' && !tags.has(token)) setType(token, types.name);
-  const tokens = withoutOperations(withoutMarks(all, types, !own.includes('assumed')), types);
-  const classifier = new Classifier(tokens, types, own.includes('else'));
+  const tokens = withoutOperations(withoutMarks(all, types, !own.some(({ is }) => is === 'function')), types);
+  const classifier = new Classifier(
+    tokens,
+    types,
+    own.some(({ is }) => is === 'constant'),
+    ownKinds,
+  );
   for (let index = 0; index < tokens.length; index++) classifier.classify(index);
 }
 
@@ -128,6 +137,7 @@ class Classifier {
     private readonly tokens: readonly Token[],
     private readonly types: WordTypes,
     private readonly isElseConstant: boolean,
+    private readonly ownKinds: readonly string[],
   ) {
     this.environments = new EnvironmentWords(tokens, (token) => isWord(token, types));
   }
@@ -235,6 +245,8 @@ class Classifier {
     if (!first && (BEFORE_NAMES.has(atKeyword) || FAULTS.has(atKeyword) || PREPOSITIONS.has(atKeyword))) return false;
     const ends = following === '' || following === '{' || following === '}' || following.startsWith('"');
     if (!first && this.afterOpening && ends && atKeyword === '') return false;
+    // `kind` stays a keyword, because it declares the kind.
+    if (word !== 'kind' && this.flowDepth + this.scenarioDepth === 0 && this.ownKinds.includes(word)) return false;
     this.inFault = false;
     return true;
   }

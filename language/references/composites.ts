@@ -2,6 +2,8 @@ import { isComponent, type Component, type Flow, type KindDeclaration, type Path
 import { MAX_ANCESTORS, type Kinds, type KindTable } from './kinds.js';
 import { SERVER_KIND, SOURCE_KIND } from './well-known-kinds.js';
 import { beginsWithCall, isBox } from './drawn.js';
+import { isStandard } from '../workspace/library.js';
+import { PLACE_PROPERTY } from './placement.js';
 
 /**
  * True if components of a kind consist only of inner components. Such a kind has inner components, and extends no kind that works without
@@ -13,13 +15,20 @@ export function isComposite({ components, lineage }: KindTable): boolean {
   return components.size > 0 && lineage.some(hasParts) && lineage.every((kind) => kind.abstract || hasParts(kind));
 }
 
+/** True if a kind of the design declares the name of a standard property that has an effect. Those of servers have none on a composite. */
+export function hidesStandardProperty(table: KindTable, name: string): boolean {
+  const standard = table.hiddenProperties.get(name);
+  return standard !== undefined && !(standard.$container.name === SERVER_KIND && name !== PLACE_PROPERTY && isComposite(table));
+}
+
 /**
  * True if a component of a kind is allowed where one of some kinds is expected. A composite is allowed in place of a server: it can be
  * called, and components can be placed in it.
  */
 export function isAssignable(kind: KindDeclaration, expected: readonly KindDeclaration[], kinds: Kinds): boolean {
   return (
-    expected.some((each) => kinds.is(kind, each)) || (expected.some(({ name }) => name === SERVER_KIND) && isComposite(kinds.of(kind)))
+    expected.some((each) => kinds.is(kind, each)) ||
+    (expected.some((each) => each.name === SERVER_KIND && isStandard(each)) && isComposite(kinds.of(kind)))
   );
 }
 
@@ -45,6 +54,7 @@ export function firstStart(steps: readonly Step[]): Path | undefined {
 
 function sendsRequests(component: Component): boolean {
   let kind: KindDeclaration | undefined = component.kind?.ref;
-  for (let depth = 0; kind && depth <= MAX_ANCESTORS; depth++, kind = kind.base?.ref) if (kind.name === SOURCE_KIND) return true;
+  for (let depth = 0; kind && depth <= MAX_ANCESTORS; depth++, kind = kind.base?.ref)
+    if (kind.name === SOURCE_KIND && isStandard(kind)) return true;
   return false;
 }

@@ -2,13 +2,13 @@
 import { memoiseByObject } from '../../src/base/index.js';
 import type { Component, Connection, Flow, Hop, KindDeclaration, Step } from '../generated/ast.js';
 import { isRelationArrow } from '../parser/arrows.js';
-import { isAddedKind } from './added-kinds.js';
+import { isStandard } from '../workspace/library.js';
 
 export const BOX = 'box';
 /** The kind of the standard library that declares the options of a relation. */
 export const RELATION = 'relation';
 
-const isStandardBox = memoiseByObject((kind: KindDeclaration) => kind.name === BOX && isAddedKind(kind));
+const isStandardBox = memoiseByObject((kind: KindDeclaration) => kind.name === BOX && isStandard(kind));
 
 /** True for the library's kind `box` and for kinds that extend it. A design can have another kind with that name. */
 export function isBoxKind(kind: KindDeclaration | undefined): boolean {

@@ -13,14 +13,14 @@ const NONE: ReadonlyMap<string, Entry> = new Map();
 
 /** True for kinds that run the code or the queries of their users, and for a design's own kinds of servers. */
 export const canHaveEndpoints = memoiseByObject((table: KindTable): boolean => {
-  const standard = table.lineage.filter((kind) => isLibrary(AstUtils.getDocument(kind).uri)).map(({ name = '' }) => name);
+  const standard = table.standardKinds;
   if (isComposite(table) || standard.includes('storage')) return false;
   return standard[0] === SERVER_KIND || standard.some((name) => WITH_ENDPOINTS.has(name));
 });
 
 /** True for a kind whose endpoints are queries. Each of them must state its operation. */
-export function hasQueries({ lineage }: KindTable): boolean {
-  return lineage.some(({ name }) => name === STORE_KIND);
+export function hasQueries({ standardKinds }: KindTable): boolean {
+  return standardKinds.includes(STORE_KIND);
 }
 
 /** The entries in the body of a statement that can declare an endpoint. */

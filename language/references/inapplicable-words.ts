@@ -1,11 +1,9 @@
-import { AstUtils, type AstNode } from 'langium';
+import type { AstNode } from 'langium';
 import { inapplicableToKind, type InapplicableWord, type InapplicableWords, type WordCondition } from '../../src/model/index.js';
 import { isComponent, isProperty, type Value } from '../generated/ast.js';
-import { isLibrary } from '../workspace/library.js';
+import { isStandard } from '../workspace/library.js';
 import { sourceTextOf } from '../workspace/serialized-tree.js';
 import type { KindTable } from './kinds.js';
-
-const isStandard = (node: AstNode | undefined): boolean => node !== undefined && isLibrary(AstUtils.getDocument(node).uri);
 
 /**
  * Returns the words that do not apply to a kind, or to the statement of a component of that kind. It reads only the text, which may have
@@ -13,7 +11,7 @@ const isStandard = (node: AstNode | undefined): boolean => node !== undefined &&
  */
 export function inapplicableIn(table: KindTable | null, statement?: AstNode): InapplicableWords {
   if (!table || table.components.size > 0) return inapplicableToKind([]);
-  const { properties, metrics } = inapplicableToKind(table.lineage.filter(isStandard).flatMap(({ name }) => name ?? []));
+  const { properties, metrics } = inapplicableToKind(table.standardKinds);
   const written = isComponent(statement) ? statement.members.filter(isProperty) : [];
   const valueOf = (name: string): Value | undefined =>
     written.findLast(({ declaration }) => declaration?.$refText === name)?.value ?? table.defaults.get(name);

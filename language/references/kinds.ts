@@ -13,8 +13,8 @@ import type {
 import type { Shape } from '../types/shape.js';
 import type { Vocabulary } from '../vocabulary/vocabulary.js';
 import type { ResultCache } from '../workspace/result-cache.js';
-import { SPELLINGS } from '../../src/model/index.js';
 import { beginsWithCall, hasRelation, relationsInFlow } from './drawn.js';
+import { isStandard } from '../workspace/library.js';
 
 const BOOLEANS = ['flag', 'isText', 'timeOfDay', 'operation', 'condition'] as const;
 const ARRAYS = ['lists', 'records', 'maps'] as const;
@@ -27,8 +27,13 @@ export interface KindTable {
   readonly kind: KindDeclaration;
   /** The kind and its ancestors, nearest first. The list ends before a cycle, and at the maximum number of ancestors. */
   readonly lineage: readonly KindDeclaration[];
+  /** The names of the standard kinds in the lineage. Only these say what a component is, because a design's own kind can have any name. */
+  readonly standardKinds: readonly string[];
   readonly properties: ReadonlyMap<string, PropertyDeclaration>;
   readonly metrics: ReadonlyMap<string, MetricDeclaration>;
+  /** The standard declarations whose names a kind of the design declares too. */
+  readonly hiddenProperties: ReadonlyMap<string, PropertyDeclaration>;
+  readonly hiddenMetrics: ReadonlyMap<string, MetricDeclaration>;
   readonly operations: ReadonlyMap<string, OperationDeclaration>;
   /** The parts that a path can address in a component of the kind: `primary`, `zone(1)`. */
   readonly parts: ReadonlyMap<string, PartDeclaration>;
@@ -104,13 +109,19 @@ function lineageOf(kind: KindDeclaration): [KindDeclaration, ...KindDeclaration[
   return lineage;
 }
 
-function isSharedName(declaration: PropertyDeclaration | undefined): boolean {
-  return SPELLINGS.some(({ kind, property }) => declaration?.$container.name === kind && declaration.name === property);
+/** Records the standard declaration that a member of a design's kind hides. True if there is one. */
+function hide<T extends PropertyDeclaration | MetricDeclaration>(member: T, visible: Map<string, T>, hidden: Map<string, T>): boolean {
+  const inherited = visible.get(member.name ?? '');
+  if (!inherited || !isStandard(inherited) || isStandard(member)) return false;
+  hidden.set(member.name ?? '', inherited);
+  return true;
 }
 
 function collect(lineage: [KindDeclaration, ...KindDeclaration[]]): KindTable {
   const properties = new Map<string, PropertyDeclaration>();
   const metrics = new Map<string, MetricDeclaration>();
+  const hiddenProperties = new Map<string, PropertyDeclaration>();
+  const hiddenMetrics = new Map<string, MetricDeclaration>();
   const operations = new Map<string, OperationDeclaration>();
   const parts = new Map<string, PartDeclaration>();
   const defaults = new Map<string, Value>();
@@ -134,12 +145,13 @@ function collect(lineage: [KindDeclaration, ...KindDeclaration[]]): KindTable {
     for (const member of members) {
       switch (member.$type) {
         case 'PropertyDeclaration':
-          // A design's own meaning of a shared name takes no default from the standard one.
-          if (isSharedName(properties.get(member.name ?? ''))) defaults.delete(member.name ?? '');
+          // A design's own property takes no default from the standard one.
+          if (hide(member, properties, hiddenProperties)) defaults.delete(member.name ?? '');
           declare(properties, member);
           if (member.name !== undefined && member.default) defaults.set(member.name, member.default);
           break;
         case 'MetricDeclaration':
+          hide(member, metrics, hiddenMetrics);
           declare(metrics, member);
           break;
         case 'OperationDeclaration':
@@ -165,5 +177,21 @@ function collect(lineage: [KindDeclaration, ...KindDeclaration[]]): KindTable {
       }
     }
   }
-  return { kind: lineage[0], lineage, properties, metrics, operations, parts, defaults, components, connections, relations, flows };
+  const standardKinds = lineage.filter(isStandard).flatMap(({ name }) => name ?? []);
+  return {
+    kind: lineage[0],
+    lineage,
+    standardKinds,
+    properties,
+    metrics,
+    hiddenProperties,
+    hiddenMetrics,
+    operations,
+    parts,
+    defaults,
+    components,
+    connections,
+    relations,
+    flows,
+  };
 }

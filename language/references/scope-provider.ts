@@ -19,9 +19,8 @@ import {
 import type { ExpectedTypes } from '../types/expected-types.js';
 import { fieldsOf, isBuiltin, type Shape } from '../types/shape.js';
 import { presumedKind } from '../validation/kind-suggestions.js';
-import { isAddedProperty } from './added-properties.js';
-import { entryFlows } from './composites.js';
-import { hidesConstant } from './constants.js';
+import { isAssignable, entryFlows } from './composites.js';
+import { canBeComponent, hidesConstant } from './constants.js';
 import { isChangedByEnvironment } from './environments.js';
 import type { Kinds, KindTable } from './kinds.js';
 import { Placement } from './placement.js';
@@ -32,8 +31,8 @@ import { endpointsOf } from './endpoints.js';
 import { USERS_KIND } from './well-known-kinds.js';
 import { originalsFor, plansFor } from './standbys.js';
 import { isTagName } from './tags.js';
-import { spellingIn } from './spellings.js';
 import { isRelation, RELATION } from './drawn.js';
+import { isStandard } from '../workspace/library.js';
 
 /** Determines which names are valid at a position. Every lookup reads a map. Lists are created only for completion. */
 export class ArchScopeProvider implements ScopeProvider {
@@ -158,7 +157,7 @@ export class ArchScopeProvider implements ScopeProvider {
     const symbols = this.symbolProvider.atNode(option);
     return new NameScope(
       this.descriptions,
-      (name) => (isBuiltin(name) || option.parameters.length > 0 ? option : (symbols.type(name) ?? symbols.kindInType(name) ?? option)),
+      (name) => (isBuiltin(name) || option.parameters.length > 0 ? option : (symbols.typeOrKind(name) ?? option)),
       () => [...entriesByName(symbols.types()), ...entriesByName(symbols.kinds())],
     );
   }
@@ -180,7 +179,9 @@ export class ArchScopeProvider implements ScopeProvider {
           const node = table?.get(name);
           if (node) return node;
         }
-        return (components ? symbols.component(name) : undefined) ?? (allowsText ? entry : undefined);
+        const component = components ? symbols.component(name) : undefined;
+        const map = shape.maps.find(({ field }) => field?.name === name);
+        return (map && !this.fits(component, map.key) ? map.field : component) ?? (allowsText ? entry : undefined);
       },
       function* () {
         for (const table of tables) if (table) yield* table;
@@ -227,8 +228,8 @@ export class ArchScopeProvider implements ScopeProvider {
   }
 
   /**
-   * Names of components. Those in the kind around the path hide those of the file. Members of an enumeration that the shape allows hide
-   * both. A path that is a `value` can also name a constant.
+   * Names of components. Those in the kind around the path hide those of the file. Members of an enumeration hide those that the
+   * shape does not allow. A path that is a `value` can also name a constant.
    */
   private componentNames(path: Path, symbols: VisibleSymbols, shape: Shape | null, value?: NameValue): NameScope {
     const kind = AstUtils.getContainerOfType(path, isKindDeclaration);
@@ -238,10 +239,12 @@ export class ArchScopeProvider implements ScopeProvider {
     return new NameScope(
       this.descriptions,
       (name) => {
-        const other =
-          shape?.members.get(name) ?? inner?.get(name) ?? this.propertyNamed(name, table, shape, symbols) ?? symbols.component(name);
+        const component = inner?.get(name) ?? symbols.component(name);
+        const word = shape?.members.get(name) ?? shape?.standardNames.get(name);
+        const isTaken = component !== undefined && (!value || canBeComponent(value, shape));
+        const other = word && !this.fits(component, shape) ? word : (inner?.get(name) ?? propertyNamed(name, table, isTaken) ?? component);
         const constant = value && symbols.constant(name);
-        return constant && !(other && hidesConstant(other, value, shape)) ? constant : other;
+        return constant && !(other && hidesConstant(other, constant, value, shape)) ? constant : other;
       },
       function* () {
         if (shape) yield* shape.members;
@@ -253,14 +256,9 @@ export class ArchScopeProvider implements ScopeProvider {
     );
   }
 
-  /** A property of the kind around a path. An added one that does not fit there hides no component or flow of an older design. */
-  private propertyNamed(name: string, table: KindTable | undefined, shape: Shape | null, symbols: VisibleSymbols): AstNode | undefined {
-    const property = table?.properties.get(name);
-    if (!table || !property || !isAddedProperty(property)) return property;
-    // An older kind can have `replication: replication_factor`, with a constant of that name.
-    if (spellingIn(table, name) && (symbols.constant(name) ?? symbols.component(name))) return undefined;
-    if (this.isAllowed(property, shape)) return property;
-    return (symbols.component(name) ?? symbols.flow(name)) ? undefined : property;
+  private fits(component: Component | undefined, shape: Shape | null): boolean {
+    const kind = shape?.kinds.length ? component?.kind?.ref : undefined;
+    return kind !== undefined && isAssignable(kind, shape?.kinds ?? [], this.kinds);
   }
 
   private surgeNames(symbols: VisibleSymbols): NameScope {
@@ -290,7 +288,7 @@ export class ArchScopeProvider implements ScopeProvider {
       (name) =>
         flows?.get(name) ??
         table?.components.get(name) ??
-        this.propertyNamed(name, table, null, symbols) ??
+        propertyNamed(name, table, (symbols.flow(name) ?? symbols.component(name)) !== undefined) ??
         symbols.flow(name) ??
         symbols.component(name) ??
         (name === DEFAULT_FLOW && symbols.hasDefaultFlow ? document : undefined),
@@ -317,13 +315,12 @@ export class ArchScopeProvider implements ScopeProvider {
       this.descriptions,
       (name) =>
         endpoints?.get(name) ??
-        table.parts.get(name) ??
+        (path.index ? table.parts.get(name) : undefined) ??
         table.components.get(name) ??
+        table.parts.get(name) ??
         measured?.get(name) ??
         (isComponent(receiver) ? (place?.inside(receiver, name) ?? this.original(path, receiver, name, symbols)) : undefined) ??
-        (endpoints && (endpoints.size > 0 || table.lineage.some((kind) => kind.name === USERS_KIND))
-          ? table.operations.get(name)
-          : undefined),
+        (endpoints && (endpoints.size > 0 || table.standardKinds.includes(USERS_KIND)) ? table.operations.get(name) : undefined),
       function* () {
         if (endpoints) yield* endpoints;
         yield* table.parts;
@@ -376,6 +373,12 @@ type ReferenceNode = ArchAstType[
   | 'Entry'
   | 'Expectation'
   | 'Path'];
+
+/** A property of the kind around a path. A standard one gives way when the design has taken its name. */
+function propertyNamed(name: string, table: KindTable | undefined, isTaken: boolean): PropertyDeclaration | undefined {
+  const property = table?.properties.get(name);
+  return isTaken && isStandard(property) ? undefined : property;
+}
 
 function isComponentOrKind(node: unknown): node is Component | KindDeclaration {
   return isComponent(node) || isKindDeclaration(node);

@@ -1,18 +1,17 @@
 import { memoiseByObject } from '../../src/base/index.js';
 import { SPELLINGS, textFor, inModelSpelling, type PropertyText, type Spelling } from '../../src/model/index.js';
 import type { Value } from '../generated/ast.js';
-import { redeclaredIn } from './added-properties.js';
 import type { KindTable } from './kinds.js';
 
 /** The spellings of a kind and its ancestors. */
-export const spellingsOf = memoiseByObject(({ lineage }: KindTable): readonly Spelling[] =>
-  SPELLINGS.filter(({ kind }) => lineage.some(({ name }) => name === kind)),
+export const spellingsOf = memoiseByObject(({ standardKinds }: KindTable): readonly Spelling[] =>
+  SPELLINGS.filter(({ kind }) => standardKinds.includes(kind)),
 );
 
-/** The spelling with a name. There is none when a design's own kind has given the name of its property another meaning. */
+/** The spelling with a name. There is none when a design's own kind declares one of its names. */
 export function spellingIn(kind: KindTable, name: string): Spelling | undefined {
   const found = spellingsOf(kind).find(({ alias, property }) => name === alias || name === property);
-  return found && !redeclaredIn(kind).includes(found.property) ? found : undefined;
+  return found && !kind.hiddenProperties.has(found.property) && !kind.hiddenProperties.has(found.alias) ? found : undefined;
 }
 
 /** The same for two spellings of one property. The editor proposes this name. */

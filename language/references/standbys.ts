@@ -21,7 +21,7 @@ export function plansFor(region: Component, symbols: VisibleSymbols, kinds: Kind
 /** The `secondary` of a recovery plan. Undefined for any other component. */
 export function standbyRegionOf(plan: Component, kinds: Kinds): string | undefined {
   const kind = plan.kind?.ref;
-  return kind && kinds.of(kind).lineage.some(({ name }) => name === PLAN_KIND) ? regionOf(plan, 'secondary') : undefined;
+  return kind && kinds.of(kind).standardKinds.includes(PLAN_KIND) ? regionOf(plan, 'secondary') : undefined;
 }
 
 /** The components to offer after the name of a standby region. */

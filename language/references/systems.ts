@@ -1,7 +1,5 @@
-import { AstUtils } from 'langium';
-import { memoiseByObject } from '../../src/base/index.js';
 import { isComponent, type Component, type KindDeclaration, type Property, type PropertyDeclaration } from '../generated/ast.js';
-import { isLibrary } from '../workspace/library.js';
+import { isStandard } from '../workspace/library.js';
 import { MAX_ANCESTORS } from './kinds.js';
 
 /** The name of the kind, and of the property by which a component joins a system. */
@@ -13,8 +11,6 @@ export function isSystemKind(kind: KindDeclaration | undefined): boolean {
   for (let depth = 0; at && depth <= MAX_ANCESTORS; depth++, at = at.base?.ref) if (at.name === SYSTEM && isStandard(at)) return true;
   return false;
 }
-
-const isStandard = memoiseByObject((kind: KindDeclaration) => isLibrary(AstUtils.getDocument(kind).uri));
 
 export function isSystem(component: Component): boolean {
   return isSystemKind(component.kind?.ref);

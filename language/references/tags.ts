@@ -1,11 +1,11 @@
 import type { AstNode } from 'langium';
 import { TAGGED } from '../../src/model/index.js';
 import { isProperty, isTag, type Property, type Tag, type Value } from '../generated/ast.js';
-import { isAddedProperty } from './added-properties.js';
+import { isStandard } from '../workspace/library.js';
 
 /** True for the standard property `tagged`. A kind of a design can declare its own property of that name. */
 export function isTagged(node: AstNode | undefined): node is Property {
-  return isProperty(node) && node.declaration?.$refText === TAGGED && isAddedProperty(node.declaration.ref);
+  return isProperty(node) && node.declaration?.$refText === TAGGED && isStandard(node.declaration.ref);
 }
 
 /** True for a value in whose place the name of a tag is expected. */

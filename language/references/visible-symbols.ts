@@ -1,24 +1,22 @@
 import type { LangiumDocuments } from 'langium';
 import type { Component, Constant, Flow, KindDeclaration, Scenario, Tag, TypeDeclaration } from '../generated/ast.js';
 import { closureOf, type ArchDocument } from '../workspace/imports.js';
-import { isLibrary } from '../workspace/library.js';
-import { isAddedKind } from './added-kinds.js';
+import { isStandard, isLibrary } from '../workspace/library.js';
 import { isEmptyEnvironment } from './environments.js';
 import { symbolTableOf, type SymbolTable } from './symbol-table.js';
 
-/** The declarations that a file can use: its own, those of the files that it imports, and those of the standard library. */
+/** The declarations that a file can use: its own, those of the files that it imports, and those of the standard library. Its own hide the standard ones. */
 export class VisibleSymbols {
   /** The file itself, followed by its imports, direct and indirect. */
   readonly documents: readonly ArchDocument[];
-  readonly library: readonly ArchDocument[];
   private readonly own: readonly SymbolTable[];
   private readonly tables: readonly SymbolTable[];
 
   constructor(document: ArchDocument, documents: LangiumDocuments) {
     this.documents = isLibrary(document.uri) ? [] : closureOf(document, documents);
-    this.library = (documents.all.toArray() as ArchDocument[]).filter((each) => isLibrary(each.uri));
+    const library = (documents.all.toArray() as ArchDocument[]).filter((each) => isLibrary(each.uri));
     this.own = this.documents.map((each) => symbolTableOf(each.parseResult.value));
-    this.tables = [...this.own, ...this.library.map((each) => symbolTableOf(each.parseResult.value))];
+    this.tables = [...this.own, ...library.map((each) => symbolTableOf(each.parseResult.value))];
   }
 
   kind(name: string): KindDeclaration | undefined {
@@ -30,14 +28,14 @@ export class VisibleSymbols {
     return first(this.tables.slice(this.own.length), (table) => table.kinds.get(name));
   }
 
-  /** The kind that a word in a type refers to. In a design, the name of an added kind stays a word, as in `user | system`. */
-  kindInType(name: string): KindDeclaration | undefined {
-    const kind = this.kind(name);
-    return kind && this.own.length > 0 && isAddedKind(kind) ? undefined : kind;
+  /** A type of the standard library, also when the design has another one with its name. */
+  standardType(name: string): TypeDeclaration | undefined {
+    return first(this.tables.slice(this.own.length), (table) => table.types.get(name));
   }
 
-  type(name: string): TypeDeclaration | undefined {
-    return first(this.tablesFor(name, this.tables), (table) => table.types.get(name));
+  /** The type or the kind that a word in a type refers to. */
+  typeOrKind(name: string): TypeDeclaration | KindDeclaration | undefined {
+    return first(this.tablesFor(name, this.tables), (table) => table.types.get(name) ?? table.kinds.get(name));
   }
 
   component(name: string): Component | undefined {
@@ -74,11 +72,22 @@ export class VisibleSymbols {
   }
 
   *kinds(): Iterable<KindDeclaration> {
-    for (const table of this.tables) for (const [name, kind] of table.kinds) if (!isAddedKind(kind) || this.kind(name) === kind) yield kind;
+    for (const table of this.own) yield* table.kinds.values();
+    for (const kind of this.standardKinds()) if (!this.own.some(({ kinds }) => kinds.has(kind.name ?? ''))) yield kind;
+  }
+
+  /** The kinds of the standard library, with those that the design hides. */
+  *standardKinds(): Iterable<KindDeclaration> {
+    for (const table of this.tables.slice(this.own.length)) yield* table.kinds.values();
   }
 
   *types(): Iterable<TypeDeclaration> {
-    for (const table of this.tables) yield* table.types.values();
+    for (const table of this.tables) for (const [name, type] of table.types) if (this.typeOrKind(name) === type) yield type;
+  }
+
+  /** The names of some kinds in the model, where a standard name always means the standard kind. */
+  lineageNames(lineage: readonly KindDeclaration[]): string[] {
+    return lineage.flatMap((each) => (each.name !== undefined && (isStandard(each) || !this.standardKind(each.name)) ? each.name : []));
   }
 
   *components(): Iterable<Component> {

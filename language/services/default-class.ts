@@ -1,7 +1,6 @@
 // The class of a default of the standard library, for the hover of a property or of a field of its record.
 import { AstUtils, type AstNode, type CstNode } from 'langium';
 import { isEntry, isProperty } from '../generated/ast.js';
-import { namesOf } from '../lowering/engine-defaults.js';
 import { inapplicableIn } from '../references/inapplicable-words.js';
 import { isLibrary } from '../workspace/library.js';
 import type { ArchLanguageServices } from './all-services.js';
@@ -16,5 +15,5 @@ export async function defaultClassHover({ astNode: node, offset, text }: CstNode
   if (!owner || !declaration || inapplicableIn(owner, statement.$container).properties.has(name)) return null;
   const isStandard = (each: AstNode): boolean => isLibrary(AstUtils.getDocument(each).uri);
   if (!isStandard(declaration) || !isStandard(owner.defaults.get(name) ?? declaration)) return null;
-  return (await arch.context.insight?.defaultClass?.(namesOf(owner), isEntry(node) ? `${name}.${text}` : name)) ?? null;
+  return (await arch.context.insight?.defaultClass?.(owner.standardKinds, isEntry(node) ? `${name}.${text}` : name)) ?? null;
 }

@@ -177,11 +177,7 @@ export class ArchHover implements HoverProvider {
       const meaning = declaration.$container === shared.$container ? this.comment(declaration) : explanation;
       return sections(block(text), meaning, value !== '' && equal[0] === shared.name ? `This equals ${code(equal.join(': '))}.` : null);
     }
-    return sections(
-      block(text),
-      this.comment(declaration),
-      explanation ? `**Default of ${code(by)}:** ${explanation}` : null,
-    );
+    return sections(block(text), this.comment(declaration), explanation ? `**Default of ${code(by)}:** ${explanation}` : null);
   }
 
   /** The verdict of an expectation, and the engine that gave it. Null while the text has errors. */

@@ -26,11 +26,12 @@ export function textOffers(
 ): Offer[] {
   const { insight } = services.arch.context;
   if (!kind || !insight?.knownTexts) return [];
-  const lineage = kind.lineage.flatMap((each) => each.name ?? []);
-  return insight.knownTexts(lineage, property, componentNamed(name, document, services.arch.architectures)).map(({ text, detail }) => {
-    const label = isQuoted ? text : JSON.stringify(text);
-    return { label, kind: CompletionItemKind.Value, snippet: escapeSnippet(label), detail, description: detail, rank: 6 };
-  });
+  return insight
+    .knownTexts(kind.standardKinds, property, componentNamed(name, document, services.arch.architectures))
+    .map(({ text, detail }) => {
+      const label = isQuoted ? text : JSON.stringify(text);
+      return { label, kind: CompletionItemKind.Value, snippet: escapeSnippet(label), detail, description: detail, rank: 6 };
+    });
 }
 
 /** The meaning of the title or the text value at an offset. */

@@ -65,7 +65,7 @@ export class ArchSignatureHelp implements SignatureHelpProvider {
    */
   #metric({ metric }: Extract<Site, { at: 'subject' }>, document: ArchDocument): SignatureHelp | undefined {
     const symbols = this.services.arch.symbolProvider.of(document);
-    const architecture = symbols.kind('architecture');
+    const architecture = symbols.standardKind('architecture');
     const ofArchitecture = architecture && this.services.arch.kinds.of(architecture).metrics.get(metric);
     const declaration = this.#slots.metric(metric, symbols);
     const signature = (declared: MetricDeclaration, subject: string): SignatureInformation => {

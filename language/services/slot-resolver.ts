@@ -138,7 +138,7 @@ export class SlotResolver {
     const name = path.at(-1) ?? '';
     const composite = this.component(path.slice(0, -1), symbols);
     const isFlow = composite ? this.of(composite)?.flows.some((flow) => flow.name === name) : symbols.flow(name) !== undefined;
-    return isFlow ? symbols.kind('flow') : symbols.scenarios.has(name) ? symbols.kind('scenario') : undefined;
+    return isFlow ? symbols.standardKind('flow') : symbols.scenarios.has(name) ? symbols.standardKind('scenario') : undefined;
   }
 
   private kindOf(body: Body | Slot['body'], symbols: VisibleSymbols): KindDeclaration | undefined {
@@ -156,7 +156,7 @@ export class SlotResolver {
       case 'scenario':
       case 'view':
       case 'hop':
-        return symbols.kind(STATEMENTS[body.of]);
+        return symbols.standardKind(STATEMENTS[body.of]);
       case 'relation':
         return symbols.standardKind(RELATION);
       case 'file':

@@ -2,7 +2,6 @@
 import type { AstNode } from 'langium';
 import { attributesOf, isMountable, type Attribute, type Reference, type Value as Plain } from '../../src/model/index.js';
 import { isCalculation, isEntry, isNameValue, isPath, isProperty, type Path, type Value } from '../generated/ast.js';
-import { isAddedProperty } from '../references/added-properties.js';
 import type { KindTable } from '../references/kinds.js';
 import type { ArchScopeProvider } from '../references/scope-provider.js';
 import { replacementFix, type Report } from '../validation/report.js';
@@ -10,14 +9,15 @@ import { didYouMean, oneOf } from './describe.js';
 import type { EvaluationContext } from './evaluation-context.js';
 import { nearestWord } from '../vocabulary/likeness.js';
 import { suggestionFix } from '../validation/exact-fixes.js';
+import { isStandard } from '../workspace/library.js';
 
-function isStandard(node: AstNode, name: string): boolean {
-  return isProperty(node) && node.declaration?.$refText === name && isAddedProperty(node.declaration.ref);
+function setsStandard(node: AstNode, name: string): boolean {
+  return isProperty(node) && node.declaration?.$refText === name && isStandard(node.declaration.ref);
 }
 
 /** True for the value of an entry of the standard property `env`. */
 export function isVariableValue({ $container: entry }: Value): boolean {
-  return isEntry(entry) && isStandard(entry.$container.$container, 'env');
+  return isEntry(entry) && setsStandard(entry.$container.$container, 'env');
 }
 
 /** True for `db.host` in `env`. An attribute has no declaration, so the linker does not resolve it. */
@@ -27,8 +27,8 @@ export function isAttributePath(node: AstNode, scopes: ArchScopeProvider): boole
   return isVariableValue(isCalculation(value.$container) ? value.$container : value);
 }
 
-export function attributesOfKind({ lineage }: KindTable): readonly Attribute[] {
-  return attributesOf(lineage.map(({ name }) => name ?? ''));
+export function attributesOfKind({ standardKinds }: KindTable): readonly Attribute[] {
+  return attributesOf(standardKinds);
 }
 
 /** A text, or a template if an operand is a reference. `textOf` evaluates any other operand. */
@@ -74,7 +74,7 @@ function evaluateReference(path: Path, kind: KindTable, { report, id }: Evaluati
 }
 
 export function isMountPath({ $container }: Value): boolean {
-  return isStandard($container, 'mount_path');
+  return setsStandard($container, 'mount_path');
 }
 
 /** The path without a slash at its end. Undefined after an error. */

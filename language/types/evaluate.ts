@@ -52,6 +52,7 @@ import type { Types } from './types.js';
 import { checkedMountPath, evaluateVariable, isMountPath, isVariableValue } from './container-values.js';
 import { likenessOfSpelling, nearestWord } from '../vocabulary/likeness.js';
 import { adviceFor, notationFix, suggestionFix } from '../validation/exact-fixes.js';
+import { HIDDEN_NAME } from '../validation/hidden-names.js';
 
 /** Maximum number of components that are suggested in place of one of the wrong kind. */
 const MAX_ALTERNATIVES = 3;
@@ -297,7 +298,10 @@ export class Evaluation implements Evaluator {
     if (!path || text === undefined) return undefined;
     const target = path.target?.ref;
     const { report } = context;
-    if (isNamedType(target)) return text;
+    // A standard name is a word only in its own choice, and not where a composite passes it on as a component.
+    if (isNamedType(target) && (target.word?.ref === target || shape.standardNames.has(text))) return text;
+    if (target?.$type === 'Constant' && shape.members.has(text))
+      report?.warning(HIDDEN_NAME, `\`${text}\` is the constant here, and not the word \`${text}\`: rename the constant`, value);
     if (target?.$type === 'Constant') return this.evaluateConstant(value, target, shape, context);
     if (target?.$type === 'PropertyDeclaration') {
       const own = target.type && this.types.of(target.type);

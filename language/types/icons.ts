@@ -1,12 +1,12 @@
 import { isProperty, type Value } from '../generated/ast.js';
-import { isAddedProperty } from '../references/added-properties.js';
 import { replacementFix, type Report } from '../validation/report.js';
 import type { DataFiles } from '../workspace/data-files.js';
 import { describeValue, didYouMean } from './describe.js';
+import { isStandard } from '../workspace/library.js';
 
 /** True for the value of the standard property `icon`. */
 export function isIconValue({ $container: property }: Value): boolean {
-  return isProperty(property) && property.declaration?.$refText === 'icon' && isAddedProperty(property.declaration.ref);
+  return isProperty(property) && property.declaration?.$refText === 'icon' && isStandard(property.declaration.ref);
 }
 
 /**

@@ -19,6 +19,8 @@ export interface Shape {
   readonly calls: ReadonlyMap<string, NamedType>;
   /** Components of these kinds, or of kinds that extend them. */
   readonly kinds: readonly KindDeclaration[];
+  /** The standard kinds and types in a choice of the design. Their names are also words there, as in `user | system`. */
+  readonly standardNames: ReadonlyMap<string, NamedType>;
   readonly lists: readonly Type[];
   readonly records: readonly RecordType[];
   readonly maps: readonly MapShape[];
@@ -47,6 +49,8 @@ export interface MapShape {
   /** The shape of the keys. */
   readonly key: Shape;
   readonly value: Type | undefined;
+  /** Set when a type of the design has a standard kind or type as its key. That name is also a key itself, as in `{ system: text }`. */
+  readonly field?: FieldType;
 }
 
 /** Built-in types whose values are quantities. */
@@ -70,6 +74,18 @@ export const BUILTIN_TYPES: readonly string[] = [...DIMENSIONS.keys(), ...OTHER_
 
 export function isBuiltin(word: string): boolean {
   return BUILTIN_TYPES.includes(word);
+}
+
+/** True if two shapes may have a value in common. */
+export function overlaps(one: Shape, other: Shape): boolean {
+  const forms = ({ quantities, per, members, calls, kinds, lists, records, maps, flag, isText, timeOfDay }: Shape): string[] => [
+    ...[...quantities, ...per].map(({ dimension }) => dimension),
+    ...[...members.keys(), ...calls.keys()].map((word) => `word ${word}`),
+    ...Object.entries({ flag, isText, timeOfDay, kinds: kinds.length, lists: lists.length, entries: records.length + maps.length }).flatMap(
+      ([form, isAllowed]) => (isAllowed ? form : []),
+    ),
+  ];
+  return forms(one).some((form) => forms(other).includes(form));
 }
 
 /** The words that can follow `per` in a value of a shape, each once. */

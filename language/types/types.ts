@@ -2,10 +2,10 @@ import type { AstNode } from 'langium';
 import type { Dimension } from '../../src/model/index.js';
 import { parseQuantity } from '../../src/model/index.js';
 import type { FieldType, KindDeclaration, NamedType, Quantity, RecordType, Type, TypeOption } from '../generated/ast.js';
-import { isAddedKind } from '../references/added-kinds.js';
 import type { SymbolProvider } from '../references/symbol-provider.js';
 import type { ResultCache } from '../workspace/result-cache.js';
 import { DIMENSIONS, isBuiltin, type Limit, type MapShape, type PerShape, type QuantityShape, type Shape } from './shape.js';
+import { isStandard } from '../workspace/library.js';
 
 /** Resolves types to shapes. A shape is cached until the workspace changes. */
 export class Types {
@@ -30,18 +30,16 @@ export class Types {
 
   /** The shape of service times. Null without the standard library. */
   distribution(at: AstNode): Shape | null {
-    const type = this.symbolProvider.atNode(at).type('distribution')?.type;
+    const type = this.symbolProvider.atNode(at).standardType('distribution')?.type;
     return type ? this.of(type) : null;
   }
 
   /** The declaration that the name of a record's only field refers to. If there is one, the record is a map with such keys. */
   private keyTypeNamed(word: string, at: FieldType): KeyType {
     if (isBuiltin(word)) return { is: 'builtin' };
-    const symbols = this.symbolProvider.atNode(at);
-    const kind = symbols.kindInType(word);
-    if (kind) return { is: 'kind', kind };
-    const alias = symbols.type(word);
-    return alias?.type ? { is: 'alias', type: alias.type } : { is: 'nothing' };
+    const target = this.symbolProvider.atNode(at).typeOrKind(word);
+    if (target?.$type === 'KindDeclaration') return { is: 'kind', kind: target };
+    return target?.type ? { is: 'alias', type: target.type } : { is: 'nothing' };
   }
 }
 
@@ -58,6 +56,7 @@ class Collector {
   private readonly members = new Map<string, NamedType>();
   private readonly calls = new Map<string, NamedType>();
   private readonly kinds: KindDeclaration[] = [];
+  private readonly standardNames = new Map<string, NamedType>();
   private readonly lists: Type[] = [];
   private readonly records: RecordType[] = [];
   private readonly maps: MapShape[] = [];
@@ -94,6 +93,7 @@ class Collector {
       members: this.members,
       calls: this.calls,
       kinds: this.kinds,
+      standardNames: this.standardNames,
       lists: this.lists,
       records: this.records,
       maps: this.maps,
@@ -127,8 +127,10 @@ class Collector {
       this.calls.set(word, option);
     } else {
       const target = option.word?.ref;
+      const isStandardName = target !== option && isStandard(target);
+      if (isStandardName && !isStandard(option) && option.$container.options.length > 1) this.standardNames.set(word, option);
       // A tag is not a component; references/tags.ts finds the places of its name.
-      if (word === 'tag' && target && isAddedKind(target)) return;
+      if (word === 'tag' && isStandardName) return;
       if (target?.$type === 'KindDeclaration') this.kinds.push(target);
       else if (target?.$type === 'TypeDeclaration') {
         if (target.type) this.add(target.type);
@@ -147,7 +149,8 @@ class Collector {
     if (keyType.is === 'kind') key.kinds.push(keyType.kind);
     if (keyType.is === 'alias') key.add(keyType.type);
     const { name } = field;
-    return { key: key.finish(() => name), value: field.type };
+    const isAlsoKey = keyType.is !== 'builtin' && !isStandard(field) && isStandard(keyType.is === 'kind' ? keyType.kind : keyType.type);
+    return { key: key.finish(() => name), value: field.type, ...(isAlsoKey && { field }) };
   }
 }
 

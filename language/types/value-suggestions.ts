@@ -108,9 +108,9 @@ export function adviseValue(value: Value, shape: Shape, kinds: Kinds, similar?: 
   if (product && owner.$type === 'Component' && owner.kind?.$refText !== product.kind)
     return { text: `; it is ${withArticle(product.kind)}`, fixes: [] };
   const suggestion = similar?.likeness.is === 'same' && similar.text === guess?.text ? similar : (guess ?? similar);
-  const lineage = owner.$type === 'Component' && owner.kind?.ref ? kinds.of(owner.kind.ref).lineage : [];
+  const lineage = owner.$type === 'Component' && owner.kind?.ref ? kinds.of(owner.kind.ref).standardKinds : [];
   const notes = suggestion === undefined ? vocabulary.find(wordsOf(property), 'value-note') : [];
-  const note = notes.find(({ kind }) => lineage.some(({ name }) => name === kind)) ?? notes.find(({ kind }) => kind === ANY_KIND);
+  const note = notes.find(({ kind }) => lineage.includes(kind)) ?? notes.find(({ kind }) => kind === ANY_KIND);
   if (note) return { text: `; ${note.target}`, fixes: [] };
   const shares = suggestion === undefined ? adviseShares(value, shape) : undefined;
   return shares ?? adviceFor(value, suggestion);

@@ -28,7 +28,7 @@ export function deadLetterStatement(source: Component, name: string, kinds: Kind
 export function adviseDeadLetterSwitch(property: Property, meaning: string, kinds: Kinds): Advice | undefined {
   const { $container: source, value } = property;
   if (meaning !== DEAD_LETTER || !value || !isOn(value) || !isComponent(source) || !source.$cstNode) return undefined;
-  if (!source.kind?.ref || !kinds.of(source.kind.ref).lineage.some((kind) => kind.name === QUEUE_KIND)) return undefined;
+  if (!source.kind?.ref || !kinds.of(source.kind.ref).standardKinds.includes(QUEUE_KIND)) return undefined;
   const text = source.$cstNode.root.fullText;
   const taken = new Set(text.match(/\w+/g));
   let name = `${source.name ?? ''}_dead`;

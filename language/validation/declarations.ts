@@ -8,7 +8,6 @@ import {
   type Property,
   type TypeDeclaration,
 } from '../generated/ast.js';
-import { isAddedKind } from '../references/added-kinds.js';
 import { isEmptyEnvironment } from '../references/environments.js';
 import { MAX_ANCESTORS, type Kinds } from '../references/kinds.js';
 import type { ArchScopeProvider } from '../references/scope-provider.js';
@@ -24,6 +23,8 @@ import { checkTechnology } from './technology.js';
 import { keyIn } from '../references/spellings.js';
 import { SAME, likenessOfSpelling } from '../vocabulary/likeness.js';
 import { suggestionFix } from './exact-fixes.js';
+import { checkHiddenNames } from './hidden-names.js';
+import { type Types } from '../types/types.js';
 
 const LABELS: Readonly<Record<NamedStatement['$type'], string>> = {
   Constant: 'constant',
@@ -37,14 +38,14 @@ const LABELS: Readonly<Record<NamedStatement['$type'], string>> = {
 };
 
 /** Reports two declarations with the same name, in one file or in several files of a design. The error is at the later one. */
-export function checkNameConflicts(documents: readonly ArchDocument[], library: readonly ArchDocument[], report: Report): void {
+export function checkNameConflicts(documents: readonly ArchDocument[], report: Report): void {
   // A kind and a type cannot have the same name, because a type can refer to both. A component and a flow cannot either, because an
   // expectation can refer to both.
   const kinds = new Map<string, NamedStatement>();
   const components = new Map<string, NamedStatement>();
   const constants = new Map<string, NamedStatement>();
   const tags = new Map<string, NamedStatement>();
-  for (const document of [...library, ...documents]) {
+  for (const document of documents) {
     const table = symbolTableOf(document.parseResult.value);
     for (const { second, first } of table.conflicts) reportConflict(second, first, report);
     for (const [known, ...tables] of [
@@ -56,7 +57,7 @@ export function checkNameConflicts(documents: readonly ArchDocument[], library: 
       for (const own of tables) {
         for (const [name, node] of own) {
           const first = known.get(name);
-          if (first && !isAddedKind(first) && !isEmptyEnvironment(first)) reportConflict(node, first, report);
+          if (first && !isEmptyEnvironment(first)) reportConflict(node, first, report);
           else known.set(name, node);
         }
       }
@@ -68,12 +69,7 @@ function reportConflict(second: NamedStatement, first: NamedStatement, report: R
   if (isEmptyEnvironment(second)) return;
   const where = AstUtils.getDocument(first);
   const line = (first.$cstNode?.range.start.line ?? 0) + 1;
-  const place =
-    where === AstUtils.getDocument(second)
-      ? `on line ${line}`
-      : isLibrary(where.uri)
-        ? 'in the standard library'
-        : `in ${UriUtils.basename(where.uri)}, line ${line}`;
+  const place = where === AstUtils.getDocument(second) ? `on line ${line}` : `in ${UriUtils.basename(where.uri)}, line ${line}`;
   report.error('duplicate-name', `\`${second.name ?? ''}\` is already the name of a ${LABELS[first.$type]} ${place}`, {
     node: second,
     property: 'name',
@@ -81,10 +77,11 @@ function reportConflict(second: NamedStatement, first: NamedStatement, report: R
 }
 
 /** Checks the kinds and types that a file declares. */
-export function checkKinds(document: ArchDocument, symbols: VisibleSymbols, kinds: Kinds, report: Report): void {
+export function checkKinds(document: ArchDocument, symbols: VisibleSymbols, kinds: Kinds, types: Types, report: Report): void {
   const table = symbolTableOf(document.parseResult.value);
   for (const kind of table.kinds.values()) {
     checkMembers(kind, report);
+    if (!isLibrary(document.uri)) checkHiddenNames(kind, symbols, kinds, types, report);
     const lineage = kinds.of(kind).lineage;
     const last = lineage.at(-1);
     if (last?.base?.ref && lineage.includes(last.base.ref)) {

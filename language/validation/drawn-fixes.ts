@@ -49,7 +49,7 @@ function kindText({ kind, engine }: LikelyKind): string {
 
 function isOf(name: string, bases: readonly string[], { symbols, kinds }: Names): boolean {
   const kind = symbols.kind(name);
-  return kind !== undefined && kinds.of(kind).lineage.some((each) => bases.includes(each.name ?? ''));
+  return kind !== undefined && kinds.of(kind).standardKinds.some((name) => bases.includes(name));
 }
 
 /** The shape goes, because the kind has its own. The texts that a kind of the design gave the box are written out. */

@@ -133,7 +133,7 @@ function advise(code: string, info: ReferenceInfo, where: Where, names: Names): 
   const scope = scopes.getScope(info);
   const type = ENTRIES[code];
   const subject = isExpectation(container) ? scopes.subjectTable(container) : null;
-  const sections = subject?.lineage.map((kind) => kind.name ?? '');
+  const sections = subject?.standardKinds;
   const opposite = subject ? kinds.vocabulary.find(wordsOf(name), 'opposite').find(({ target }) => subject.metrics.has(target)) : undefined;
   // A fix would keep the limit, and so reverse the meaning.
   if (opposite) return { text: `; set a limit for its opposite, \`${opposite.target}\``, fixes: [] };

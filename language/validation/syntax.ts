@@ -327,7 +327,7 @@ function isPropertyOf(component: Component, kinds: Kinds): boolean {
 function noteAbout({ $container: owner, kind: word }: Component, kinds: Kinds): string | undefined {
   if (!isComponent(owner) || !owner.kind?.ref) return undefined;
   const notes = kinds.vocabulary.find(wordsOf(word?.$refText ?? ''), 'note');
-  const sections = [...kinds.of(owner.kind.ref).lineage.map(({ name }) => name), ANY_KIND];
+  const sections = [...kinds.of(owner.kind.ref).standardKinds, ANY_KIND];
   return sections.flatMap((section) => notes.filter(({ kind }) => kind === section))[0]?.target.replaceAll('NAME', owner.name ?? 'NAME');
 }
 
@@ -351,8 +351,7 @@ function suggestWord(component: Component, symbols: VisibleSymbols, kinds: Kinds
   const owner = component.$container;
   const kind = isComponent(owner) ? owner.kind?.ref : undefined;
   if (kind) {
-    const { properties, lineage } = kinds.of(kind);
-    const sections = lineage.map(({ name }) => name ?? '');
+    const { properties, standardKinds: sections } = kinds.of(kind);
     return properties.has(word) ? undefined : guessName(word, [...properties.keys()], 'property', kinds.vocabulary, sections);
   }
   return nearestWord(word, [...STATEMENTS, ...[...symbols.kinds()].flatMap(({ name }) => name ?? [])], kinds.vocabulary);

@@ -32,7 +32,7 @@ export function likelyKindsOf(box: Component, symbols: VisibleSymbols, kinds: Ki
   const usual = USUAL[shape] ?? [];
   const allowed = shape === 'store' ? [STORE_KIND, 'cache'] : shape === 'plain' ? [SERVER_KIND, EXTERNAL, USERS_KIND, 'schedule'] : usual;
   const names = [...symbols.kinds()].flatMap((kind) =>
-    !kind.abstract && isLibrary(AstUtils.getDocument(kind).uri) && kinds.of(kind).lineage.some(({ name = '' }) => allowed.includes(name))
+    !kind.abstract && isLibrary(AstUtils.getDocument(kind).uri) && kinds.of(kind).standardKinds.some((name) => allowed.includes(name))
       ? (kind.name ?? [])
       : [],
   );

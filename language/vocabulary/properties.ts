@@ -41,7 +41,7 @@ export class PropertyGuesser {
     private readonly types: Types,
     private readonly vocabulary: Vocabulary,
   ) {
-    this.sections = [...table.lineage.map(({ name }) => name ?? ''), ANY_KIND];
+    this.sections = [...table.standardKinds, ANY_KIND];
   }
 
   /** Tries the whole name, then the name without its unit and its filler words, then a typing error, then the parts of the name. */

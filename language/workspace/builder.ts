@@ -16,7 +16,7 @@ import {
 import { closureOf, importsOf, isArchFile, loadImports, importsFile, type ArchDocument } from './imports.js';
 import type { DataFiles } from './data-files.js';
 import { isLibrary } from './library.js';
-import { settleOwnFunction } from './own-functions.js';
+import { settleOwnKeywords } from './own-keywords.js';
 import { ReadError, type ReadFailure } from './read-failure.js';
 import { assignDesigns, isPart } from './designs.js';
 
@@ -54,7 +54,7 @@ export class ArchDocumentBuilder extends DefaultDocumentBuilder {
     const loaded = await this.load(documents as ArchDocument[]);
     for (const document of [...documents, ...loaded] as ArchDocument[]) {
       const services = this.serviceRegistry.getServices(document.uri);
-      if (settleOwnFunction(document, this.langiumDocuments, services)) this.resetToState(document, DocumentState.Parsed);
+      if (settleOwnKeywords(document, this.langiumDocuments, services)) this.resetToState(document, DocumentState.Parsed);
     }
     // Only an editor has parts. Other hosts take the given file as the design.
     const reassigned = this.textDocuments ? assignDesigns(this.langiumDocuments) : [];

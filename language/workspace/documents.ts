@@ -9,7 +9,7 @@ import {
 } from 'langium';
 import type { Document } from '../generated/ast.js';
 import { reparse } from '../parser/reparse.js';
-import { hasOwnFunction } from './own-functions.js';
+import { hasOwnKeywords } from './own-keywords.js';
 
 /** Parses files. After a change, it parses only the statements around the change. */
 export class ArchDocumentFactory extends DefaultLangiumDocumentFactory {
@@ -27,7 +27,7 @@ export class ArchDocumentFactory extends DefaultLangiumDocumentFactory {
   ): Promise<ParseResult<T>> {
     const previous = this.documents().getDocument(uri)?.parseResult as ParseResult<Document> | undefined;
     const parser = this.serviceRegistry.getServices(uri).parser.LangiumParser;
-    const result = previous && !hasOwnFunction(previous) && reparse(previous, text, parser);
+    const result = previous && !hasOwnKeywords(previous) && reparse(previous, text, parser);
     return result ? Promise.resolve(result as unknown as ParseResult<T>) : super.parseAsync(uri, text, cancellation);
   }
 }

@@ -1,4 +1,13 @@
-import { DefaultWorkspaceManager, DocumentState, TextDocument, URI, type LangiumDocument, type LangiumSharedCoreServices } from 'langium';
+import {
+  AstUtils,
+  type AstNode,
+  DefaultWorkspaceManager,
+  DocumentState,
+  TextDocument,
+  URI,
+  type LangiumDocument,
+  type LangiumSharedCoreServices,
+} from 'langium';
 import type { LanguageContext, LibraryFile } from '../context.js';
 import type { Document } from '../generated/ast.js';
 import { restoreTree } from './serialized-tree.js';
@@ -12,6 +21,11 @@ export function libraryUri(path: string): URI {
 
 export function isLibrary(uri: URI): boolean {
   return uri.scheme === LIBRARY_SCHEME;
+}
+
+/** True for a declaration or a value of the standard library. */
+export function isStandard(node: AstNode | undefined): boolean {
+  return node !== undefined && isLibrary(AstUtils.getDocument(node).uri);
 }
 
 /** The family of a library file: `data` for `data/cache/cache.arch`. Empty for a file outside of folders. */

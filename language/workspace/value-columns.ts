@@ -92,7 +92,7 @@ export function chooseColumn(
     usable.filter(({ words }) => PLAIN.test(words)),
   ];
   const [column, ...others] = groups.find((group) => group.length > 0) ?? [];
-  // If several columns match, the first column of the table is used when it has a unit. Version 0.1 does the same.
+  // If several columns match, the first column of the table is used when it has a unit.
   if (column && (others.length === 0 || (column.index === 0 && column.hasUnit))) return toColumn(column);
   const found = column ? [column, ...others].map(({ heading }) => heading) : headings;
   const [example = ''] = found;

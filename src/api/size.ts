@@ -69,8 +69,7 @@ function fixOf(design: SizedDesign, before: RunResults, remarks: readonly string
     contextOf,
   );
   const edits = [...Map.groupBy(draft.edits, ({ component }) => component)].map(
-    ([id, own]) =>
-      `Edit of ${id}: ${own.map(({ property, value }) => `\`${property}: ${value}\``).join(', ')}`,
+    ([id, own]) => `Edit of ${id}: ${own.map(({ property, value }) => `\`${property}: ${value}\``).join(', ')}`,
   );
   const open = draft.solved().expectations.filter(({ passed }) => passed !== true);
   const unmet = draft.solved().expectations.filter((_, index) => isBeyondExpectedLimit(draft, index));

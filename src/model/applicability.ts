@@ -35,9 +35,9 @@ export function inapplicableTo(component: Component): InapplicableWords {
   return { properties: new Map([...ofKind.properties].filter(isLeft)), metrics: new Map([...ofKind.metrics].filter(isLeft)) };
 }
 
-/** True when a fix or the sizer may set a property. It must apply, and follow neither from a host nor from the attached machines. */
+/** True when a fix or the sizer may set a property. It must apply, and follow neither from a host nor from the attached machines. Its name must not belong to an own property. */
 export function isOpenToFixes(component: Component, name: string): boolean {
-  if (propertiesOfHost(component).includes(name)) return false;
+  if (propertiesOfHost(component).includes(name) || component.redeclared?.includes(name)) return false;
   const word = inapplicableToKind(component.lineage).properties.get(name);
   return !word || (word.appliesWith === 'managed: off' && CONDITIONS[word.appliesWith](component));
 }

@@ -2,7 +2,7 @@ import type { Dimension } from './quantity.js';
 import type { Span } from './source.js';
 import type { Value } from './value.js';
 
-/** The kinds that an architecture can use, as declared in the standard library and in the user's own files. */
+/** The kinds that an architecture can use, as declared in the standard library and in the user's own files. An own kind comes before a standard one with its name. */
 export interface Catalogue {
   readonly kinds: readonly KindDeclaration[];
 }
@@ -51,6 +51,8 @@ export interface MetricDeclaration {
   readonly dimension: Dimension;
   readonly doc: string;
   readonly declaredBy: string;
+  /** Set for a design's own metric with the name of a standard one, whose value it does not get. */
+  readonly hidesStandard?: true;
 }
 
 /** The value of a property that the file does not set. */

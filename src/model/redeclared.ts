@@ -1,4 +1,4 @@
-// A kind of a design can declare a property whose name a standard kind got later. The model has it with a prefix: `rails.workers`.
+// A kind of a design can declare a property with the name of a standard one. The model has it with a prefix: `rails.workers`.
 import type { Component } from './architecture.js';
 
 /** The name for a `Change`, from the name that a user has typed. */

@@ -29,16 +29,16 @@ describe.each([
   const count = (machines: number): string => String(machines - uncounted);
   const setting = (machines: number): string => `${name}: ${count(machines)}`;
 
-  test('is optimized in its spelling, and kept by either name', { tags: uncounted ? [] : ['release'] }, async () => {
+  test('is optimized, and kept by either name', { tags: uncounted ? [] : ['release'] }, async () => {
     const { text, answer } = await optimized(store(setting(6)));
-    expect(text).toContain(setting(3));
-    expect(answer.edits[0]?.sizes).toContainEqual(expect.objectContaining({ name, from: count(6), to: count(3) }));
+    expect(text).toBe(store('replication_factor: 3'));
+    expect(answer.edits[0]?.sizes).toContainEqual(expect.objectContaining({ name: 'replication_factor', from: '6', to: '3' }));
     const { spandrel } = workspace({ 'a.arch': store(setting(6)) });
     for (const pattern of ['db.replicas', '*.replication_factor']) {
       const { exit, out } = await withoutThreads(() => spandrel(['optimize', 'a.arch', '--keep', pattern, '--format', 'json']));
-      expect([exit, out]).toEqual([0, expect.not.stringContaining(`"name": "${name}"`)]);
+      expect([exit, out]).toEqual([0, expect.not.stringContaining('"name": "replication_factor"')]);
     }
-    expect((await withoutThreads(() => spandrel('optimize a.arch --format json'))).out).toContain(`"name": "${name}"`);
+    expect((await withoutThreads(() => spandrel('optimize a.arch --format json'))).out).toContain('"name": "replication_factor"');
   });
 
   test('is sized through the property of a composite', async () => {
@@ -51,7 +51,7 @@ describe.each([
 
   test('keeps the follower that a scenario names', async () => {
     const architecture = await design(`${store(setting(6))}scenario s { at 1s: fail db.replica(4) }`);
-    expect(variablesOf(architecture, null).find(({ id }) => id === `db.${name}`)?.sizes[0]?.text).toBe(count(5));
+    expect(variablesOf(architecture, null).find(({ id }) => id === 'db.replication_factor')?.sizes[0]?.text).toBe('5');
   });
 
   test('has a numbered replica for each machine but the primary', async () => {
@@ -63,29 +63,29 @@ describe.each([
   test('has a stepper that writes the number that it shows', async () => {
     await withText(store(setting(4)), async (text) => {
       const sizes = steppedSizes(text.architecture);
-      const control = controlsOf(text.architecture, sizes).sizes.find((each) => each.name === name);
-      expect([control?.written, control?.stops[0]]).toEqual([count(4), count(1)]);
+      const control = controlsOf(text.architecture, sizes).sizes.find((each) => each.name === 'replication_factor');
+      expect([control?.written, control?.stops[0]]).toEqual(['4', '1']);
       for (const machines of [1, 5]) {
-        const whatIf = { load: 1, constants: [], faults: [], sizes: [[`db.${name}`, count(machines)] as const] };
-        expect(text.edited(changesOfWhatIf(whatIf, text.architecture, sizes))).toBe(store(setting(machines)));
+        const whatIf = { load: 1, constants: [], faults: [], sizes: [['db.replication_factor', String(machines)] as const] };
+        expect(text.edited(changesOfWhatIf(whatIf, text.architecture, sizes))).toBe(store(`replication_factor: ${machines}`));
       }
     });
   });
 
-  test('is calibrated in its spelling', async () => {
+  test('is calibrated', async () => {
     await withText(store(setting(2)), async (text) => {
       const edited = await withValues(text, [
         { of: { type: 'component', name: 'db' }, property: 'replication_factor', text: '4', evidence: '' },
       ]);
-      expect(edited.edits).toMatchObject([{ property: name, before: count(2), after: count(4) }]);
-      expect(edited.text).toContain(setting(4));
+      expect(edited.edits).toMatchObject([{ property: 'replication_factor', before: '2', after: '4' }]);
+      expect(edited.text).toContain('{ time: 1ms  replication_factor: 4 }');
       expect(propertyIds(text.architecture, `db.${name}`)).toEqual(['db.replication_factor']);
     });
   });
 
-  test('is reviewed in its spelling', async () => {
+  test('is reviewed', async () => {
     const { edits } = await compare(store('replicas: 2'), store(setting(2)));
-    expect(edits).toMatchObject([{ properties: [{ name, before: count(3), after: count(2) }] }]);
+    expect(edits).toMatchObject([{ properties: [{ name: 'replication_factor', before: '3', after: '2' }] }]);
   });
 
   test('shows and copies its constant', async () => {
@@ -97,7 +97,7 @@ describe.each([
     expect(rows).toMatchObject([{ name, written: 'n', default: count(1) }]);
     expect(componentCopyChange(database, 'b')).toMatchObject({ text: `sql_database b { time: 1ms  ${name}: n }` });
     expect(componentCopyChange(database, 'b', { replication_factor: '1' })).toMatchObject({
-      text: `sql_database b { time: 1ms  ${setting(1)} }`,
+      text: `sql_database b { time: 1ms  replication_factor: 1 }`,
     });
   });
 
@@ -110,14 +110,15 @@ describe.each([
     expect([await cost('db.replicas=3'), await cost('db.replication_factor=4')]).toEqual([expected, expected]);
   });
 
-  test('keeps its spelling and its constant when an import is updated', () => {
+  test('keeps its constant when an import is updated', () => {
     const [before, after] = [store('replication_factor: 2'), store('replication_factor: 3')];
-    for (const own of [(n: number) => store(setting(n)), (n: number) => `let n = ${count(n)}\n${store(`${name}: n`)}`])
-      expect(updateDesign(before, own(2), after)).toEqual({ text: own(3), conflicts: [] });
+    const own = (machines: number): string => `let n = ${count(machines)}\n${store(`${name}: n`)}`;
+    expect(updateDesign(before, own(2), after)).toEqual({ text: own(3), conflicts: [] });
+    expect(updateDesign(before, store(setting(2)), after)).toEqual({ text: after, conflicts: [] });
   });
 });
 
-test('an import writes the shared names, unless its record has the earlier ones', async () => {
+test('an update replaces another spelling in the design and its record', async () => {
   const compose = (scale: number): string => JSON.stringify({ services: { db: { image: 'postgres', scale } } });
   const { cwd, spandrel } = workspace({ 'compose.json': compose(1) });
   await spandrel(['import', 'compose.json', '-o', 'a.arch']);
@@ -126,7 +127,8 @@ test('an import writes the shared names, unless its record has the earlier ones'
   for (const file of readdirSync(cwd)) writeFileSync(path.join(cwd, file), read(file).replace(/replication_factor: 1/, 'replicas: 0'));
   writeFileSync(path.join(cwd, 'compose.json'), compose(3));
   await spandrel(['import', '--update', 'a.arch']);
-  expect(read('a.arch')).toMatch(/replicas: 2.*replication: async/s);
+  expect(read('a.arch')).toMatch(/replication_factor: 3.*acks: 1/s);
+  expect(read('a.arch')).not.toContain('replicas:');
 });
 
 test('fewer `acks` are a weaker safeguard', async () => {
@@ -188,12 +190,5 @@ describe('a kind with a `replication_factor` of its own', () => {
     const cost = async (...more: string[]): Promise<string> =>
       /\$[\d,.]+/.exec((await spandrel(['sweep', '--metric', 'cost(db)', ...more])).out)![0];
     expect(await cost('a.arch', '--vary', 'db.replication_factor=4', ...args)).toBe(await cost('plain.arch', '--vary', 'db.shards=4'));
-  });
-
-  test('gets the copies of a fix as `replicas`', async () => {
-    await withText(own('replication_factor: 2'), async (text) => {
-      const edited = text.edited([{ change: 'set', component: 'db', property: 'replication_factor', value: '5' }]);
-      expect(edited).toBe(own('replication_factor: 2  replicas: 4'));
-    });
   });
 });

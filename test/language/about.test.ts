@@ -141,8 +141,9 @@ describe('documentation in a design', () => {
     expect(await messages(text)).toEqual([expect.stringContaining('is modelled and exported as postgres')]);
     expect(await repaired(text)).toBe('sql_database db { engine: mysql  technology: "MySQL 8" }');
     const agreeing = `sql_database a { technology: "PostgreSQL" }  sql_database b { engine: postgres  technology: "MySQL" }
-      app_server c { technology: "Kafka Streams" }  kind my extends sql_database { engine: mysql }  my d { technology: "MariaDB" }`;
+      app_server c { technology: "Kafka Streams" }  kind my extends sql_database { engine: mysql }  my d { technology: "MySQL" }`;
     expect(await messages(agreeing)).toEqual([]);
+    expect(await messages(`${agreeing}  my e { technology: "MariaDB" }`)).toEqual([expect.stringContaining('`engine: mariadb`')]);
   });
 
   test('is the meaning of words of other tools', async () => {

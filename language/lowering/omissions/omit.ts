@@ -105,7 +105,7 @@ class Omitter {
         proxy,
         `\`${proxy}\` chooses between ${listed(targets.map((id) => `\`${id}\``))}: keep it, or leave out all but one of them`,
       );
-    const viewKind = context.symbols.kind('view');
+    const viewKind = context.symbols.standardKind('view');
     const scenarios = architecture.scenarios.flatMap((each) => this.scenario(each));
     const expectations = this.expectations(architecture.expectations, null);
     const leftOut = [...this.leftOut, ...(architecture.leftOut ?? this.namedScenarios())];

@@ -1,12 +1,12 @@
 import { CompletionItemKind } from 'vscode-languageserver';
 import { ATTRIBUTES } from '../../../src/model/index.js';
 import type { Component } from '../../generated/ast.js';
-import { isAddedProperty } from '../../references/added-properties.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
 import { attributesOfKind } from '../../types/container-values.js';
 import type { SlotResolver } from '../slot-resolver.js';
 import type { Slot } from './site.js';
 import { componentDetails, type Offer } from './values.js';
+import { isStandard } from '../../workspace/library.js';
 
 /** The attributes of a component, and the inner components of a composite. */
 export function attributeOffers(path: readonly string[], slots: SlotResolver, symbols: VisibleSymbols): Offer[] {
@@ -22,7 +22,7 @@ export function attributeOffers(path: readonly string[], slots: SlotResolver, sy
 
 /** The components that a value of `env` can refer to. Empty for any other slot. */
 export function referenceOffers({ body, property, into }: Slot, slots: SlotResolver, symbols: VisibleSymbols): Offer[] {
-  if (property !== 'env' || into.length !== 1 || !isAddedProperty(slots.table(body, symbols)?.properties.get(property))) return [];
+  if (property !== 'env' || into.length !== 1 || !isStandard(slots.table(body, symbols)?.properties.get(property))) return [];
   return offersOf(
     [...symbols.components()].filter(({ name }) => body.of !== 'component' || name !== body.name),
     slots,

@@ -1,7 +1,17 @@
 import { taggedOffers, tagOffers } from './tags.js';
 import type { LangiumDocument, MaybePromise } from 'langium';
 import type { CompletionProvider } from 'langium/lsp';
-import { CompletionItemKind, InsertTextFormat, type Command, type CompletionItem, type CompletionList, type Position, type Range, type CompletionParams, type InitializeParams } from 'vscode-languageserver';
+import {
+  CompletionItemKind,
+  InsertTextFormat,
+  type Command,
+  type CompletionItem,
+  type CompletionList,
+  type Position,
+  type Range,
+  type CompletionParams,
+  type InitializeParams,
+} from 'vscode-languageserver';
 import type { ArchLanguageServices } from '../all-services.js';
 import type { FieldType } from '../../generated/ast.js';
 import { entryFlows } from '../../references/composites.js';

@@ -54,7 +54,7 @@ export class ExpectationOffers {
       const [endpoint] = endpointOffers(component, this.slots.of(component), 1, `${component.name ?? ''}.`);
       if (endpoint) add(this.slots.table({ of: 'hop' }, symbols), endpoint.label, 1);
     }
-    const architecture = symbols.kind('architecture');
+    const architecture = symbols.standardKind('architecture');
     if (architecture) add(this.kinds.of(architecture), undefined, 2);
     for (const [index, name] of COMMON_METRICS.entries()) {
       const offer = offers.get(name);

@@ -52,8 +52,8 @@ const roleOf = memoiseByObject((table: KindTable): { readonly role: Role | undef
     const entry = entryFlows(table)[0]?.name;
     return { role: entry === undefined ? undefined : 'service', entry };
   }
-  const listed = table.lineage.find(({ name = '' }) => Object.hasOwn(ROLES, name));
-  return { role: listed && ROLES[listed.name as keyof typeof ROLES] };
+  const listed = table.standardKinds.find((name) => Object.hasOwn(ROLES, name));
+  return { role: listed === undefined ? undefined : ROLES[listed as keyof typeof ROLES] };
 });
 
 /** The rank of a callee that a caller seldom has. */

@@ -9,7 +9,7 @@ import { designOf, folderDistance, isPart, isWholeDesign } from '../../workspace
 import { importPath, type ArchDocument } from '../../workspace/imports.js';
 import type { ArchLanguageServices } from '../all-services.js';
 import { isLibrary } from '../../workspace/library.js';
-import { STATEMENT_KINDS, componentOffer, isContainer } from './statements.js';
+import { componentOffer, isContainer } from './statements.js';
 import { CANNOT_BE_CALLED } from '../../references/well-known-kinds.js';
 import type { Offer } from './values.js';
 import { escapeSnippet } from '../samples.js';
@@ -112,7 +112,7 @@ export class ImportOffers {
     const offers: Offer[] = [];
     for (const from of relatedFiles(this.workspace, symbols)) {
       for (const [label, kind] of symbolTableOf(from.parseResult.value).kinds) {
-        if (kind.abstract || STATEMENT_KINDS.has(label) || symbols.kind(label) || offers.some((each) => each.label === label)) continue;
+        if (kind.abstract || symbols.kind(label) || offers.some((each) => each.label === label)) continue;
         const snippet = this.snippet(kind, symbols);
         offers.push({ label, kind: CompletionItemKind.Class, snippet, detail: 'kind', node: kind, rank: RANK, from });
       }

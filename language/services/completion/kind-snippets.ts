@@ -66,10 +66,8 @@ export function kindSnippet(
   return properties.length > MAX_INLINE ? `${head} {\n  ${properties.join('\n  ')}\n}$0` : `${head} { ${properties.join('  ')} }$0`;
 }
 
-function needsRegion({ properties, defaults, lineage }: KindTable): boolean {
-  return (
-    properties.has('in') && !defaults.has('in') && !lineage.some(({ name = '' }) => GLOBAL_KINDS.includes(name) || name === USERS_KIND)
-  );
+function needsRegion({ properties, defaults, standardKinds }: KindTable): boolean {
+  return properties.has('in') && !defaults.has('in') && !standardKinds.some((name) => GLOBAL_KINDS.includes(name) || name === USERS_KIND);
 }
 
 /** The properties of a snippet with their proposed values. A custom kind adds its own properties and keeps its own defaults. */

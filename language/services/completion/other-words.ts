@@ -57,11 +57,11 @@ export function kindWords(tables: readonly KindTable[], types: Types, vocabulary
 
 /** The other names of a kind's properties. A word has the meaning of the most specific kind that knows it. */
 export function propertyWords(table: KindTable, vocabulary: Vocabulary): OtherWord[] {
-  const { lineage, properties } = table;
+  const { standardKinds, properties } = table;
   const entries = vocabulary.all('property', 'note', 'absent');
   const meanings = new Map<string, Omit<OtherWord, 'word'> | null>();
   for (const name of properties.keys()) if (keyIn(table, name) !== name) meanings.set(name, { label: keyIn(table, name) });
-  for (const section of [...lineage.map(({ name }) => name), ANY_KIND]) {
+  for (const section of [...standardKinds, ANY_KIND]) {
     for (const { type, kind, word, target, value, likeness } of entries) {
       if (kind !== section || meanings.has(word) || properties.has(word)) continue;
       const label = keyIn(table, target);

@@ -37,7 +37,7 @@ export function ownPlaceholderOf({ name = '', $container: kind }: PropertyDeclar
 
 /** The word to propose for a property without a default. A `workload` is the middle one of those that the kind may have. */
 export function usualWordOf({ name }: PropertyDeclaration, table: KindTable | null): string | undefined {
-  const possible = name === 'workload' && table ? possibleWorkloads(table.lineage.map((kind) => kind.name ?? '')) : undefined;
+  const possible = name === 'workload' && table ? possibleWorkloads(table.standardKinds) : undefined;
   return possible?.[Math.floor((possible.length - 1) / 2)];
 }
 

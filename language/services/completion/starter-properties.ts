@@ -92,8 +92,7 @@ const ALSO_USUAL: ReadonlyMap<string, readonly string[]> = new Map(
 );
 
 /** The names that completion lists first. A custom kind begins with the properties that it declares. */
-export function usualProperties({ lineage, properties }: KindTable): string[] {
-  const names = lineage.map(({ name }) => name ?? '');
+export function usualProperties({ standardKinds: names, properties }: KindTable): string[] {
   const custom = [...properties].filter(([, declaration]) => !isLibrary(AstUtils.getDocument(declaration).uri));
   const starters = names.map((name) => STARTER_PROPERTIES.get(name)).find((each) => each !== undefined) ?? [];
   return [

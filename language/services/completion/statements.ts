@@ -32,13 +32,13 @@ import { likelyKinds } from './likely-references.js';
 import { memoiseByObject } from '../../../src/base/index.js';
 import { defaultText, keyIn } from '../../references/spellings.js';
 import { inapplicableIn } from '../../references/inapplicable-words.js';
-import { isAddedKind } from '../../references/added-kinds.js';
 import { isBox, RELATION } from '../../references/drawn.js';
+import { isStandard } from '../../workspace/library.js';
 
 /** Kinds whose components are not part of flows. */
 const NOT_IN_FLOWS = [PLACE_KIND, FACT_KIND];
 /** The kinds that declare the properties of statements. A design has no components of these kinds. */
-export const STATEMENT_KINDS = new Set(['flow', 'scenario', 'view', 'architecture', 'call']);
+const STATEMENT_KINDS = new Set([RELATION, 'flow', 'scenario', 'view', 'architecture', 'call']);
 
 /** Maximum number of components in a choice of a snippet. */
 const MAX_CHOICES = 20;
@@ -174,7 +174,7 @@ export class StatementOffers {
 
   /** The databases that a transaction can name. The word can also be a component that starts a call. */
   databases(symbols: VisibleSymbols): Offer[] {
-    const kind = symbols.kind(TRANSACTIONAL_KIND);
+    const kind = symbols.standardKind(TRANSACTIONAL_KIND);
     const databases = [...symbols.components()].filter((component) => kind !== undefined && this.slots.is(component, [kind]));
     return [...databases.map((component) => componentOffer(component, 0)), ...(symbols.component('transaction') ? ARROWS : [])];
   }
@@ -196,7 +196,7 @@ export class StatementOffers {
   kinds(symbols: VisibleSymbols, rank: number, body: Body): Offer[] {
     const offers: Offer[] = [];
     for (const kind of symbols.kinds()) {
-      if (kind.abstract || STATEMENT_KINDS.has(kind.name ?? '')) continue;
+      if (kind.abstract) continue;
       offers.push({ ...kindName(kind, rank), snippet: this.component(kind, symbols, body) });
     }
     return offers;
@@ -214,12 +214,7 @@ export class StatementOffers {
     const offers: Offer[] = [];
     for (const kind of symbols.kinds()) {
       const { name = '' } = kind;
-      if (
-        STATEMENT_KINDS.has(name) ||
-        (name === RELATION && isAddedKind(kind)) ||
-        written.includes(name) ||
-        (extended && this.slots.isOf(kind, extended))
-      )
+      if ((STATEMENT_KINDS.has(name) && isStandard(kind)) || written.includes(name) || (extended && this.slots.isOf(kind, extended)))
         continue;
       offers.push(kindName(kind, kind.abstract ? 1 : 0));
     }
@@ -296,7 +291,7 @@ export function isContainer(table: KindTable | null): boolean {
 }
 
 function isOf(table: KindTable | null, kind: string): boolean {
-  return table?.lineage.some(({ name }) => name === kind) === true;
+  return table?.standardKinds.includes(kind) === true;
 }
 
 /** The operations that most calls of a kind name. */

@@ -1,10 +1,10 @@
 import { CompletionItemKind } from 'vscode-languageserver';
 import { TAGGED } from '../../../src/model/index.js';
 import type { PropertyDeclaration } from '../../generated/ast.js';
-import { isAddedProperty } from '../../references/added-properties.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
 import type { Slot } from './site.js';
 import type { Offer } from './values.js';
+import { isStandard } from '../../workspace/library.js';
 
 /** The declared tags that are not `written` yet. */
 export function tagOffers(symbols: VisibleSymbols, written: readonly string[]): Offer[] {
@@ -22,7 +22,7 @@ export function taggedOffers(
   symbols: VisibleSymbols,
   written: readonly string[] = [],
 ): Offer[] {
-  const isTagged = property === TAGGED && isAddedProperty(declaration);
+  const isTagged = property === TAGGED && isStandard(declaration);
   if (!isTagged && (body.of !== 'view' || !['include', 'exclude'].includes(property))) return [];
   const tags = tagOffers(symbols, isTagged ? written : []);
   if (isTagged) return into.length > 0 ? tags : tags.map((each) => ({ ...each, label: `[${each.label}]`, snippet: `[${each.label}]` }));

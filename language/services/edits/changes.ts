@@ -10,7 +10,16 @@ import {
   URI,
 } from 'langium';
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
-import { withoutKind, declarationAt, writtenAs, type Architecture, type Change, type Component as Part, type Position, type Span } from '../../../src/model/index.js';
+import {
+  withoutKind,
+  declarationAt,
+  writtenAs,
+  type Architecture,
+  type Change,
+  type Component as Part,
+  type Position,
+  type Span,
+} from '../../../src/model/index.js';
 import { isComponent, isProperty, type Component } from '../../generated/ast.js';
 
 /**

@@ -1,5 +1,18 @@
 import { AstUtils, type LangiumDocuments } from 'langium';
-import { inOwnSpelling, declarationAt, fieldText, isBefore, parseQuantity, setField, isInherited, modelName, writtenAs, type Architecture, type Change, type Span } from '../../../src/model/index.js';
+import {
+  inOwnSpelling,
+  declarationAt,
+  fieldText,
+  isBefore,
+  parseQuantity,
+  setField,
+  isInherited,
+  modelName,
+  writtenAs,
+  type Architecture,
+  type Change,
+  type Span,
+} from '../../../src/model/index.js';
 import { isConstant, isKindDeclaration, type Constant, type Document, type Quantity, type Value } from '../../generated/ast.js';
 import { changesIn } from '../../references/environments.js';
 import { referencesOf } from '../../references/visit.js';

@@ -1,7 +1,7 @@
 import type { LangiumDocuments } from 'langium';
 import type { WorkspaceEdit } from 'vscode-languageserver';
 import { listed, oneLine } from '../../../src/base/index.js';
-import { isBefore, type Architecture, type Change } from '../../../src/model/index.js';
+import { declarationAt, isBefore, type Architecture, type Change } from '../../../src/model/index.js';
 import { spanOf } from '../../validation/report.js';
 import { workspaceEdit } from './changes.js';
 import { throughConstants } from './constant-changes.js';
@@ -30,6 +30,7 @@ export function planEdit(
   documents: LangiumDocuments,
   assignments: readonly string[] = [],
 ): PlannedEdit | null {
+  if (architecture && changes.some((change) => setsHiddenProperty(change, architecture))) return null;
   const redirected = (architecture ? forBothRegions(changes, architecture) : changes).map((change) =>
     architecture ? throughConstants(change, architecture, documents) : { changes: [change], constants: [] },
   );
@@ -50,6 +51,11 @@ export function planEdit(
     lostExpressions: [...new Set(lost.map(({ $cstNode }) => oneLine($cstNode?.text ?? '')))],
     scope: architecture && scopeOf(direct, architecture, documents),
   };
+}
+
+/** True for a change of a standard property whose name means the design's own property in the text. */
+function setsHiddenProperty(change: Change, architecture: Architecture): boolean {
+  return change.change === 'set' && declarationAt(architecture, change.component)?.redeclared?.includes(change.property) === true;
 }
 
 function scopeOf(changes: readonly Change[], architecture: Architecture, documents: LangiumDocuments): PlannedEdit['scope'] {

@@ -29,8 +29,7 @@ export function hintsOf(root: Document, row: string, above: () => string, names:
     isSubject: (path) =>
       symbols.component(path.split('.')[0] ?? '')?.kind?.ref !== undefined || [...symbols.flows()].some(({ name }) => name === path),
     operationOf: (callee, word) => operationOf(callee, word, names),
-    firstSource: () =>
-      [...symbols.components()].find(({ kind }) => kind?.ref && kinds.of(kind.ref).lineage.some(({ name }) => name === 'users'))?.name,
+    firstSource: () => [...symbols.components()].find(({ kind }) => kind?.ref && kinds.of(kind.ref).standardKinds.includes('users'))?.name,
     isOnlySubject: (subject) => {
       const flows = [...symbols.flows()].map(({ name }) => name);
       return subject === '' || (flows.length === 0 ? subject === 'default' : flows.every((name) => name === subject));
@@ -41,8 +40,10 @@ export function hintsOf(root: Document, row: string, above: () => string, names:
       const meanings = isOfArch ? [metric] : synonyms.map(({ target }) => target);
       const hasMetric = (kind: KindDeclaration | undefined): boolean =>
         kind !== undefined && meanings.some((each) => kinds.of(kind).metrics.has(each));
-      if (hasMetric(symbols.kind('architecture'))) return '';
-      const component = hasMetric(symbols.kind('flow')) ? undefined : [...symbols.components()].find(({ kind }) => hasMetric(kind?.ref));
+      if (hasMetric(symbols.standardKind('architecture'))) return '';
+      const component = hasMetric(symbols.standardKind('flow'))
+        ? undefined
+        : [...symbols.components()].find(({ kind }) => hasMetric(kind?.ref));
       return component?.name ?? [...symbols.flows()].find(({ $container }) => $container === root)?.name ?? 'default';
     },
   };

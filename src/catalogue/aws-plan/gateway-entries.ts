@@ -67,7 +67,7 @@ function freeId(wanted: string, taken: ReadonlyMap<string, Component>): string {
 }
 
 function lineageOf({ catalogue }: Architecture): readonly string[] {
-  return catalogue.kinds.find(({ name }) => name === 'load_balancer')?.lineage ?? ['load_balancer'];
+  return catalogue.kinds.find(({ name, builtin }) => builtin && name === 'load_balancer')?.lineage ?? ['load_balancer'];
 }
 
 /** Merges edges between the same components. */

@@ -1,4 +1,4 @@
-import type { Component } from '../../model/index.js';
+import { isKind, type Component } from '../../model/index.js';
 import type { ComponentView } from '../contracts/behaviour.js';
 import type { SparkPlan, UsePlan } from './managed-services.js';
 import { viewOf } from '../contracts/view.js';
@@ -40,7 +40,7 @@ export function planAnalytics(
 
 /** Permissions for the jobs of a cluster: on buckets and tables in its own region. */
 function usedBy(cluster: Component, context: PlanContext): UsePlan[] {
-  const jobs = context.components.filter((each) => each.kind === 'job').map((each) => viewOf<'job'>(each));
+  const jobs = context.components.filter((each) => isKind(each, 'job')).map((each) => viewOf<'job'>(each));
   const here = jobs.filter(({ on }) => on === cluster.id);
   return context.components.flatMap((store) => {
     const plan = context.managed(store);

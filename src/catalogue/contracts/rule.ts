@@ -1,4 +1,16 @@
-import { ownName, type Architecture, type CallStep, type Change, type Component, type Finding, type Fix, type ResourceReference, type Severity, type Span, type Wording } from '../../model/index.js';
+import {
+  ownName,
+  type Architecture,
+  type CallStep,
+  type Change,
+  type Component,
+  type Finding,
+  type Fix,
+  type ResourceReference,
+  type Severity,
+  type Span,
+  type Wording,
+} from '../../model/index.js';
 import type { StationDemand, VisitRates } from '../../queueing/network/index.js';
 import type { ComponentView } from './behaviour.js';
 import type { ResourceUse, TimedResourceUse } from './capacity/resource-use.js';

@@ -1,11 +1,19 @@
 // Collects the properties that have no effect in a design. The `ignoredProperties` of each kind has its conditions.
 // `test/catalogue/kinds/ignored-values.test.ts` finds the cases that are missing.
-import { isKind, propertiesOfHost, statedOperatorOf, withoutService, type Architecture, type Component } from '../../model/index.js';
+import {
+  type KindDeclaration,
+  isKind,
+  propertiesOfHost,
+  statedOperatorOf,
+  withoutService,
+  type Architecture,
+  type Component,
+} from '../../model/index.js';
 import { operatingModelOf } from '../contracts/deployment/operating-model.js';
 import { softwareProfileOf } from '../contracts/deployment/software-profiles.js';
 import { ignoredCopySettings, type IgnoredProperties } from '../contracts/ignored-properties.js';
 import { notApplicable, type IgnoredValue } from '../contracts/ignored-value.js';
-import { kindNamed } from '../contracts/metrics/units.js';
+import { standardKindNamed, kindNamed } from '../contracts/metrics/units.js';
 import { componentSelector } from '../contracts/selector.js';
 import { ignoredClusterTime } from './analytics/ignored-properties.js';
 import { ignoredConnectionLimit, ignoredSecondaryIndexes, ignoredStoreIops } from './data/ignored-store-properties.js';
@@ -64,8 +72,8 @@ export function foreignPropertiesOf(component: Component): string[] {
 /** The values of a component that differ from the defaults of its standard kind and have no effect. */
 export function ignoredValuesOf(component: Component, architecture: Architecture): IgnoredValue[] {
   const standard = component.lineage.find((name) => STANDARD.has(name)) ?? component.kind;
-  const defaultOf = (owner: string, property: string): string | null =>
-    kindNamed(architecture, owner)?.properties.find(({ name }) => name === property)?.default ?? null;
+  const defaultOf = (owner: KindDeclaration | null, property: string): string | null =>
+    owner?.properties.find(({ name }) => name === property)?.default ?? null;
   const managed = statedOperatorOf(component) === 'user' && softwareProfileOf(component).only && ONLY_MANAGED;
   const threads = ignoredPartitionThreads(component, architecture);
   const conditions = {
@@ -98,7 +106,8 @@ export function ignoredValuesOf(component: Component, architecture: Architecture
         : [];
     const written = component.written.findLast(({ name }) => name === property)?.text;
     if (written === undefined && component.kind === standard) return [];
-    return (written ?? defaultOf(component.kind, property)) === defaultOf(standard, property) ? [] : [{ ...ignoring, component, property }];
+    const value = written ?? defaultOf(kindNamed(architecture, component.kind), property);
+    return value === defaultOf(standardKindNamed(architecture, standard), property) ? [] : [{ ...ignoring, component, property }];
   });
 }
 

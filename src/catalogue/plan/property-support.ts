@@ -11,7 +11,7 @@ import {
 import { isExisting } from '../contracts/existing.js';
 import { chooseTable, DESCRIBED, entriesOf, isUnbuilt, OUTSIDE, type DeployingTarget, type Support } from '../export-support/tables.js';
 import { isSetDirectly } from '../contracts/measurement.js';
-import { kindNamed } from '../contracts/metrics/units.js';
+import { standardKindNamed } from '../contracts/metrics/units.js';
 import { viewOf } from '../contracts/view.js';
 import { exportSupportOf } from '../kinds/registry.js';
 import type { PlanNote } from '../plan-parts/note.js';
@@ -114,7 +114,7 @@ function isDeployedAnyway(design: Architecture, component: Component, property: 
 export function standardValueOf(design: Architecture, { lineage, properties }: Component, property: string): Value | undefined {
   const ofEngine = engineDefaultsOf(lineage, properties.engine);
   if (Object.hasOwn(ofEngine, property)) return ofEngine[property];
-  const standard = lineage.map((name) => kindNamed(design, name)).find((kind) => kind?.builtin);
+  const standard = lineage.map((name) => standardKindNamed(design, name)).find((kind) => kind !== null);
   const text = standard?.properties.find(({ name }) => name === property)?.default;
   return typeof text === 'string' ? parseDefault(text) : undefined;
 }

@@ -1,6 +1,20 @@
 import { sizeRangesOf } from '../../catalogue/kinds/registry.js';
 import { listed } from '../../base/index.js';
-import { countName, copyTable, fieldText, isInherited, isKind, withComponents, inOwnSpelling, writtenAs, type Architecture, type Change, type Component, type Fields } from '../../model/index.js';
+import {
+  typedName,
+  countName,
+  copyTable,
+  fieldText,
+  isInherited,
+  isKind,
+  withComponents,
+  inOwnSpelling,
+  writtenAs,
+  type Architecture,
+  type Change,
+  type Component,
+  type Fields,
+} from '../../model/index.js';
 import { hasFixedSizes } from '../../catalogue/contracts/bill.js';
 import { kindHasProperty } from '../../catalogue/contracts/declarations.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
@@ -44,6 +58,7 @@ export function variablesOf(architecture: Architecture, solved: RunResults | nul
   const context = solved && contextOf(architecture, solved);
   const all = architecture.components.flatMap((component) =>
     sizeRangesOf(component, architecture)
+      .filter(({ sizes }) => !sizes.some(({ settings }) => settings.some(({ property }) => component.redeclared?.includes(property))))
       .filter(({ name }) => !(context && isConsumerCount(name) && hidesKeyWithMoreConsumers(component, context)))
       .flatMap(
         (range) =>
@@ -206,7 +221,7 @@ export function changesFor(variables: readonly Variable[], choice: Choice): Chan
     variables.flatMap((variable, index) =>
       sizeOf(variable, choice[index]).settings.map(({ property: name, field, text }): Assignment => ({
         component: variable.statement,
-        property: variable.parameter ?? name,
+        property: variable.parameter === null ? name : typedName(variable.statement, variable.parameter),
         field,
         text,
       })),

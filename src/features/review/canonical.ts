@@ -14,7 +14,7 @@ import type {
   Target,
   Value,
 } from '../../model/index.js';
-import { kindNamed } from '../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed, kindNamed } from '../../catalogue/contracts/metrics/units.js';
 
 /** Translates the names of a design. */
 export interface Names {
@@ -31,7 +31,7 @@ const DESCRIPTIVE = new Set(['owner', 'tags', 'runbook']);
 
 /** The nearest kind of the standard library. A kind of the user only gives other defaults to it. */
 export function standardKind(architecture: Architecture, { kind, lineage }: Component): string {
-  return lineage.find((each) => kindNamed(architecture, each)?.builtin === true) ?? kind;
+  return lineage.find((each) => standardKindNamed(architecture, each) !== null) ?? kind;
 }
 
 /** The values that determine the behaviour of a component, with translated references. */

@@ -1,4 +1,16 @@
-import { formatQuantity, quantityLiteral, calledName, isInherited, withoutStandbys, type Architecture, type Component, type Dimension, type FaultEvent, type Flow, assignmentTexts } from '../../model/index.js';
+import {
+  formatQuantity,
+  quantityLiteral,
+  calledName,
+  isInherited,
+  withoutStandbys,
+  type Architecture,
+  type Component,
+  type Dimension,
+  type FaultEvent,
+  type Flow,
+  assignmentTexts,
+} from '../../model/index.js';
 import type { Scenario, Span, Target, Value } from '../../model/index.js';
 import { assumedIn, assumedInFlow } from './assumptions.js';
 import { callText, flatCalls, plainConnections, shareOf, type CallSettings, type FlatCall } from './calls.js';

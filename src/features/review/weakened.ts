@@ -75,7 +75,7 @@ const NEVER_IMPLIED: ReadonlySet<string> = new Set(
 
 /** False for a property that the kind does not have. Its absence is no weaker value then. */
 function declares({ catalogue }: Architecture, { lineage }: Component, property: string): boolean {
-  return lineage.some((kind) => catalogue.kinds.find(({ name }) => name === kind)?.properties.some(({ name }) => name === property));
+  return lineage.some((kind) => catalogue.kinds.findLast(({ name }) => name === kind)?.properties.some(({ name }) => name === property));
 }
 
 /** The default `visibility_timeout` of a queue depends on its consumers, and the `acks` of a database on its standby. */

@@ -77,11 +77,13 @@ const SHARED = ['dns', 'cdn', 'identity_provider'];
 
 /** The components of a region that a standby needs too, with the composites around them. */
 function regionalIn(region: string, { components, catalogue }: Architecture): Component[] {
-  const telemetry = new Set(catalogue.kinds.flatMap(({ name, family }) => (family === 'observability' ? name : [])));
+  const families = new Map(catalogue.kinds.toReversed().map(({ name, family }) => [name, family]));
   const composites = new Set(components.map(({ parent }) => parent));
   const candidates = components.filter(
     (each) =>
-      (isKind(each, 'placed') || composites.has(each.id)) && !telemetry.has(each.kind) && !SHARED.some((kind) => isKind(each, kind)),
+      (isKind(each, 'placed') || composites.has(each.id)) &&
+      families.get(each.kind) !== 'observability' &&
+      !SHARED.some((kind) => isKind(each, kind)),
   );
   const inside = new Set<string | null>([region]);
   // A component can come before its place.

@@ -3,6 +3,7 @@ import { viewsOf } from '../../../src/catalogue/contracts/view.js';
 import { alertmanagerConfig } from '../../../src/features/export/targets/monitoring/alerting.js';
 import { metricList } from '../../../src/features/report/metrics.js';
 import { design, figure, findings, simulated, solved } from './design.js';
+import { withoutInternalFields } from '../../../src/model/index.js';
 
 test('a Prometheus without enough memory still lacks its disk', async () => {
   const text = `app_server api { replicas: 100  series: 10k  instrument: [metrics] }
@@ -69,4 +70,6 @@ test('a retired metric is judged, and not listed', async () => {
   const results = await solved('users u { rate: 1/s }  graph_database g  flow f { u -> g: query }  expect p99_one_hop(g) < 10s');
   expect(results.expectations[0]?.passed).toBe(true);
   expect(metricList(results, 'g').flatMap(({ name }) => (/hop|vertices/.test(name) ? name : []))).toEqual(['vertices_visited']);
+  expect(Object.keys(withoutInternalFields(results).components.g!.metrics).join()).not.toContain('hop');
+  expect(withoutInternalFields(results).expectations[0]?.value).toBeGreaterThan(0);
 });

@@ -40,10 +40,7 @@ kind fastest extends fast { speed: 100  memory: 4GiB }
     expect(await problems('cache c { ttl: 5m  ttl: 6m }')).toEqual(['duplicate-property at ttl']);
   });
   test('keep their value after the word `deprecated` of a stored design', async () => {
-    const text = 'kind k extends component {
-  deprecated "lifetime" property ttl: duration
-}
-k a { ttl: 5m }';
+    const text = 'kind k extends component {\n  deprecated "lifetime" property ttl: duration\n}\nk a { ttl: 5m }';
     expect(await problems(text)).toEqual([]);
     expect(component(await architecture(text), 'a').properties.ttl).toBe(300);
   });
@@ -179,7 +176,7 @@ describe('declarations of kinds', () => {
   test.each([
     ['kind a extends a', ['kind-cycle at a']],
     ['kind a extends b\nkind b extends a', ['kind-cycle at b', 'kind-cycle at a']],
-    ['kind cache', ['duplicate-name at cache']],
+    ['kind cache', ['hidden-name at cache']],
     ['kind a { property p: number\n property p: text }', ['duplicate-name at p']],
     ['kind a { property p: number = 5GiB }', ['wrong-dimension at 5GiB']],
     ['kind a extends cache { ttl: 5GiB }', ['wrong-dimension at 5GiB']],

@@ -20,7 +20,7 @@ const FILE = 'file:///design.arch';
 function read<T>(text: string, use: (architecture: Architecture, editsOf: EditsOf) => T): Promise<T> {
   const source = { uri: FILE, text, variant: text.includes('environment e') ? { environment: 'e' } : {} };
   return withArchitecture(services, source, { read: () => undefined, list: () => [] }, (result, editsOf) => {
-    expect(result.findings.map(({ message }) => message)).toEqual([]);
+    expect(result.findings.filter(({ code }) => code !== 'hidden-name').map(({ message }) => message)).toEqual([]);
     return use(result.architecture!, editsOf);
   });
 }
@@ -110,7 +110,7 @@ test.each([
   ['kind k extends loki { compression: 50% } kind l extends k { compressed_to: 20% } l x', { compression: 0.8 }],
   ['kind k extends loki { compressed_to: 20% } kind l extends k { compression: 50% } l x', { compression: 0.5 }],
   ['loki x { compressed_to: 20% }\nenvironment e { x { compression: 50% } }', { compression: 0.5 }],
-  ['kind k extends cache { property takeover: duration = 4s } k x', { failover: 4 }],
+  ['kind k extends cache { property takeover: duration = 4s } k x', { 'k.takeover': 4 }],
   ['kind k extends loki { property compression: text = "gzip" } k x', { compression: 0.9, 'k.compression': 'gzip' }],
   ['kind k extends cache { property failover: flag } k x { failover: on  takeover: 2s }', { failover: 2, 'k.failover': true }],
   ['kind k extends wide_column_database { replicas: 2 * N } k x { replication_factor: 4 }', { replicas: 8 }],
@@ -136,30 +136,36 @@ test('a cache or a CDN is no store of its dataset', async () => {
 });
 
 test.each([
-  ['loki x { compressed_to: 20% }', 'compression', '75%', 'loki x { compressed_to: 25% }'],
-  ['loki x { compression: 20% }', 'compressed_to', '75%', 'loki x { compression: 25% }'],
-  ['loki x { compressed_to: assumed 20% }', 'compression', '75%', 'loki x { compressed_to: 25% }'],
+  ['loki x { compressed_to: 20% }', 'compression', '75%', 'loki x { compression: 75% }'],
+  ['loki x { compression: 20% }', 'compressed_to', '75%', 'loki x { compressed_to: 75% }'],
+  ['loki x { compressed_to: assumed 20% }', 'compression', '75%', 'loki x { compression: 75% }'],
   ['let n = 20%\nloki x { compressed_to: n }', 'compression', '75%', 'let n = 25%\nloki x { compressed_to: n }'],
-  ['sql_database x { replication_factor: 1 }', 'replicas', '2', 'sql_database x { replication_factor: 3 }'],
-  ['sql_database x { acks: 1 }', 'replication', 'sync', 'sql_database x { acks: all }'],
-  ['sql_database x', 'replicas', '1', 'sql_database x { replication_factor: 2 }'],
-  ['sql_database x', 'replication', 'sync', 'sql_database x { acks: all }'],
-  ['sql_database x { replicas: 1 }', 'replication_factor', '3', 'sql_database x { replicas: 2 }'],
-  ['sql_database x { replicas: 1 }', 'replication', 'sync', 'sql_database x { replicas: 1  replication: sync }'],
-  ['file_storage x { acks: 1 }', 'replication', 'chain', 'file_storage x { acks: chain }'],
+  ['let n = 1\nsql_database x { replicas: n }', 'replication_factor', '3', 'let n = 2\nsql_database x { replicas: n }'],
+  ['let n = 1\ncache x { replicas: n }', 'replication_factor', '3', 'let n = 3\ncache x { replicas: n }'],
+  ['let n = 1\nsql_database x { replication_factor: n }', 'replicas', '3', 'let n = 4\nsql_database x { replication_factor: n }'],
+  ['sql_database x { replication_factor: 1 }', 'replicas', '2', 'sql_database x { replicas: 2 }'],
+  ['sql_database x { replicas: 1 }', 'replication_factor', '3', 'sql_database x { replication_factor: 3 }'],
+  ['sql_database x { replicas: 1 }', 'replicas', '3', 'sql_database x { replicas: 3 }'],
+  ['sql_database x { replicas: 1 }', 'acks', 'all', 'sql_database x { replicas: 1  acks: all }'],
   [`${OWN_FACTOR} k x`, 'replicas', '1', `${OWN_FACTOR} k x { replicas: 1 }`],
   [`${OWN_FACTOR} k x { replicas: 1 }`, 'replication_factor', '3', `${OWN_FACTOR} k x { replicas: 1  replication_factor: 3 }`],
   ['wide_column_database x { W: 1 }', 'acks', 'all', 'wide_column_database x { acks: all }'],
   ['wide_column_database x { W: 1 }', 'W', null, 'wide_column_database x'],
-  ['cache x\nenvironment e { x { takeover: 2s } }', 'failover', '1s', 'cache x\nenvironment e { x { takeover: 1s } }'],
+  ['cache x\nenvironment e { x { takeover: 2s } }', 'failover', '1s', 'cache x\nenvironment e { x { failover: 1s } }'],
+  [
+    'cache x { takeover: 2s }\nenvironment e { x { ttl: 1h } }',
+    'failover',
+    '1s',
+    'cache x { takeover: 2s }\nenvironment e { x { ttl: 1h  failover: 1s } }',
+  ],
 ])('an edit of %s with %s: %s', async (text, property, value, expected) => {
   const edits = await read(text, (architecture, editsOf) => editsOf(changesOf([{ component: 'x', property, value }], architecture)));
   expect(applyEdits(text, edits?.get(FILE) ?? [])).toBe(expected);
 });
 
-test('the title of a fix has the spelling that it edits', async () => {
+test('the title of a fix has the spelling that it writes', async () => {
   const titles = (await findings('document_database x { write_concern: 1 }')).flatMap(({ fixes }) => fixes.map(({ title }) => title));
-  expect(titles.join()).toContain('Set `write_concern: majority`');
+  expect(titles.join()).toContain('Set `acks: majority`');
 });
 
 test('an export keeps the hash by which a released one recognises a renamed component', async () => {
@@ -180,7 +186,7 @@ test('a sweep varies an alias', async () => {
 });
 
 test.each([
-  ['replication: 1', 'replication: 1', 'replication_factor: 2', 'replication: 2'],
+  ['replication: 1', 'replication: 1', 'replication_factor: 2', 'replication_factor: 2'],
   ['replication: 1', 'replication: 3', 'replication_factor: 1', 'replication: 3'],
   ['replication: 1', 'replication_factor: 1', 'replication_factor: 2', 'replication_factor: 2'],
 ])('an import of `%s`, now `%s`, is updated with `%s`', (previous, own, current, expected) => {

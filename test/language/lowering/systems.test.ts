@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { architecture, component, messages, repaired, type Files } from '../reading.js';
+import { standardKindNamed, kindDeclarationOf } from '../../../src/catalogue/contracts/metrics/units.js';
 
 /** Each system with the one around it and its members. */
 async function systems(text: string, files: Files = {}): Promise<string[]> {
@@ -106,7 +107,7 @@ describe('errors', () => {
   });
 });
 
-describe('an older design', () => {
+describe('a design', () => {
   test.each([
     'kind system extends app_server { replicas: 3 }\nsystem x',
     'type system = erp | crm\nkind k extends app_server { property source: system = erp }\nk x',
@@ -118,7 +119,8 @@ describe('an older design', () => {
     const design = await architecture(text);
     expect(design.systems).toBeUndefined();
     expect(component(design, 'x').lineage).not.toContain('system');
-    expect(design.catalogue.kinds.filter(({ name }) => name === 'system')).toHaveLength(1);
+    expect(kindDeclarationOf(design, component(design, 'x'))?.name).toBe(component(design, 'x').kind);
+    expect(standardKindNamed(design, 'system')?.builtin).toBe(true);
     expect(design.connections.every(({ to }) => to === 'system')).toBe(true);
   });
 });

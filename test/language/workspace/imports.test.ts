@@ -96,7 +96,6 @@ describe('an import', () => {
     expect(await messages('import "./b.arch"\ncache c', { 'b.arch': '\ncache c' })).toEqual([
       '`c` is already the name of a component in b.arch, line 2',
     ]);
-    expect(await messages('kind cache')).toEqual(['`cache` is already the name of a kind in the standard library']);
     const { findings } = await read('import "./b.arch"\nimport "./c.arch"', { 'b.arch': 'cache x', 'c.arch': 'dataset x' });
     expect(findings.map(({ code }) => code)).toContain('duplicate-name');
   });

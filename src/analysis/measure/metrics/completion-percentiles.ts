@@ -6,7 +6,7 @@ import { callPathTo, callRowsOf } from '../../../catalogue/contracts/call-table.
 import { completionPercentileOf } from '../../../catalogue/contracts/metrics/completion-metrics.js';
 import { unknownEstimate, unmodelledEstimate } from '../../../catalogue/contracts/metrics/estimate.js';
 import type { MetricValues } from '../../../catalogue/contracts/metrics/results.js';
-import { kindNamed, metricValue } from '../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed, metricValue } from '../../../catalogue/contracts/metrics/units.js';
 import { prefetchedTime } from '../../../catalogue/kinds/messaging/message_queue/prefetched-trips.js';
 import { advised, copyTable, type Architecture, type Flow } from '../../../model/index.js';
 import {
@@ -53,7 +53,7 @@ export function withCompletionPercentiles(metrics: MetricValues, name: string, {
   };
   const $fates = measurements.flows[index]?.fates;
   const all = copyTable(metrics);
-  for (const declared of kindNamed(architecture, 'flow')?.metrics ?? []) {
+  for (const declared of standardKindNamed(architecture, 'flow')?.metrics ?? []) {
     const percentile = completionPercentileOf(declared.name);
     if (percentile) all[declared.name] = { ...metricValue(estimateOf(percentile), 's'), ...($fates && { $fates }) };
   }

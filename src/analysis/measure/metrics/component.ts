@@ -46,7 +46,7 @@ import type { BackgroundLoads } from '../capacity/background.js';
 import { withBackgroundUtilisation } from './background-utilisation.js';
 import { callEstimates, isCallMetric, declaredMetricsTable, recordEstimates } from './metric-table.js';
 import { stationsByRole, type StationWithResult } from './station-roles.js';
-import { kindDeclarationOf, kindNamed } from '../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed, kindDeclarationOf } from '../../../catalogue/contracts/metrics/units.js';
 import type { MetricValues, RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { outagesByFlow } from './recoveries.js';
 import { effectTypesOn } from '../scenarios/effects-on.js';
@@ -138,7 +138,7 @@ export function componentMetrics(component: Component, run: MetricContext): Comp
   // A region has no metrics, but its written cost is a part of the total.
   const isBilledRegion = isKind(component, 'region') && (writtenCostOf(component) ?? 0) > 0;
   const declared = isBilledRegion
-    ? ofKind.concat(kindNamed(architecture, 'placed')?.metrics.find(({ name }) => name === 'cost') ?? [])
+    ? ofKind.concat(standardKindNamed(architecture, 'placed')?.metrics.find(({ name }) => name === 'cost') ?? [])
     : ofKind;
   return { metrics: declaredMetricsTable(declared, estimates, architecture, inapplicableTo(component).metrics.keys()), ...price() };
 }

@@ -5,7 +5,7 @@ import { lazy, sum } from '../../../base/index.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 import { deriveEstimate, unknownEstimate } from '../../../catalogue/contracts/metrics/estimate.js';
 import type { ComponentFigures, MetricValues } from '../../../catalogue/contracts/metrics/results.js';
-import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed } from '../../../catalogue/contracts/metrics/units.js';
 import { table } from '../../../model/index.js';
 import {
   type CollectStep,
@@ -53,7 +53,7 @@ export function endpointFigures(
     for (const [name, boundary] of own) {
       if (name === null) continue;
       const estimates = estimatesWithFallback({ work_share: shareOf(boundary) }, callEstimates(boundaries[boundary]));
-      endpoints[name] = declaredMetricsTable(kindNamed(architecture, 'call')?.metrics ?? [], estimates, architecture);
+      endpoints[name] = declaredMetricsTable(standardKindNamed(architecture, 'call')?.metrics ?? [], estimates, architecture);
     }
     return endpoints;
   };

@@ -18,7 +18,7 @@ import { componentMeasurementsOf, type MetricContext } from './component.js';
 import type { EstimateLookup } from '../../../catalogue/contracts/metrics/estimate.js';
 import { recordEstimates, declaredMetricsTable, callEstimates } from './metric-table.js';
 import { RECOVERY_TIME } from './recoveries.js';
-import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed } from '../../../catalogue/contracts/metrics/units.js';
 import type { MetricValues, RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { isCompletionMetric } from '../../../catalogue/contracts/metrics/completion-metrics.js';
 
@@ -31,7 +31,7 @@ const metricsOfEveryRun = memoiseByObject(({ metrics }: KindDeclaration) =>
 
 /** The metrics that a flow has in every run. */
 function flowDeclarations(architecture: Architecture): readonly MetricDeclaration[] {
-  const flow = kindNamed(architecture, 'flow');
+  const flow = standardKindNamed(architecture, 'flow');
   return flow ? metricsOfEveryRun(flow) : [];
 }
 

@@ -62,8 +62,10 @@ export function declaredMetricsTable(
   inapplicable: Iterable<string> = [],
 ): MetricValues {
   const metrics = emptyMetrics(declared);
-  for (const { name, dimension, declaredBy } of declared)
-    metrics[name] = metricValue(estimates(name) ?? unknownEstimate(unmeasured(declaredBy, architecture)), UNIT_OF[dimension]);
+  for (const { name, dimension, declaredBy, hidesStandard } of declared) {
+    const estimate = hidesStandard ? undefined : estimates(name);
+    metrics[name] = metricValue(estimate ?? unknownEstimate(unmeasured(declaredBy, architecture)), UNIT_OF[dimension]);
+  }
   for (const name of inapplicable) if (metrics[name]) metrics[name] = { ...metrics[name], inapplicable: true };
   return metrics;
 }

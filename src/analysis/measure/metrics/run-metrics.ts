@@ -14,7 +14,7 @@ import { compareStrategies } from '../../../catalogue/kinds/recovery/strategies.
 import { faultsOf } from '../scenarios/experiment.js';
 import { componentMeasurementsOf, type ComponentMetrics, type MetricContext } from './component.js';
 import { recordEstimates, declaredMetricsTable } from './metric-table.js';
-import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed } from '../../../catalogue/contracts/metrics/units.js';
 import { SCALER_ROLE } from '../../../catalogue/contracts/primitives/server.js';
 import { backgroundNotes } from './background-utilisation.js';
 import { ownTimes, poolQueues } from './own-time.js';
@@ -67,7 +67,7 @@ export function metricsIn(
     systems: () => systemFigures(architecture, measurements, (members) => trackingReads(compiled, () => totalCost(bills(members)))()),
     whole: trackingReads(compiled, () =>
       declaredMetricsTable(
-        kindNamed(architecture, 'architecture')?.metrics ?? [],
+        standardKindNamed(architecture, 'architecture')?.metrics ?? [],
         recordEstimates(architectureEstimates(bills())),
         architecture,
       ),

@@ -8,6 +8,7 @@ import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import {
+  typedName,
   inOwnSpelling,
   copyTable,
   fieldText,
@@ -104,7 +105,7 @@ export function sizePlaceInText<T extends SizePlace>(size: T, architecture: Arch
   if (!component || !parent || !text) return size;
   if (kindHasProperty(architecture, parent, text)) {
     const passed = size.value !== undefined && { value: inOwnSpelling(component, size.property, size.value)[1] };
-    return sizePlaceInText({ ...size, ...passed, component: parent.id, property: text }, architecture);
+    return sizePlaceInText({ ...size, ...passed, component: parent.id, property: typedName(parent, text) }, architecture);
   }
   return text.split(/\W+/).some((word) => kindHasProperty(architecture, parent, word)) ? null : size;
 }

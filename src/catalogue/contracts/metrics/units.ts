@@ -57,8 +57,11 @@ export function metricValue(estimate: MeasuredEstimate, unit: BaseUnit): MetricV
 
 /** The declaration of a component's kind; the nearest known ancestor's when the catalogue lacks the kind itself. */
 export function kindDeclarationOf(architecture: Architecture, component: Component): KindDeclaration | null {
+  // A lineage lacks an own kind that has the name of a standard one.
+  const own = component.lineage[0] === component.kind ? null : kindNamed(architecture, component.kind);
+  if (own && !own.builtin) return own;
   for (const kind of component.lineage) {
-    const declared = kindNamed(architecture, kind);
+    const declared = standardKindNamed(architecture, kind) ?? kindNamed(architecture, kind);
     if (declared) return declared;
   }
   return null;
@@ -69,6 +72,12 @@ const kindsByName = /* @__PURE__ */ memoiseByObject(
   // When two kinds have the same name, the first one counts.
   ({ kinds }: Architecture['catalogue']) => new Map(kinds.toReversed().map((each) => [each.name, each])),
 );
+
+/** A kind of the standard library, also when the design has another one with its name. */
+export function standardKindNamed(architecture: Architecture, name: string): KindDeclaration | null {
+  const first = kindNamed(architecture, name);
+  return !first || first.builtin ? first : (architecture.catalogue.kinds.find((each) => each.builtin && each.name === name) ?? null);
+}
 
 export function kindNamed({ catalogue }: Architecture, name: string): KindDeclaration | null {
   return kindsByName(catalogue).get(name) ?? null;

@@ -1,7 +1,7 @@
 import { isKind, parseQuantity, property, providerOf, statedOperatorOf, type Architecture } from '../../../model/index.js';
 import { addQuotaLimiters, quotaLimiterStep } from '../../contracts/limits/quota-limiters.js';
 import { FILE_LIMITS } from './file_storage/limits.js';
-import { kindNamed } from '../../contracts/metrics/units.js';
+import { standardKindNamed } from '../../contracts/metrics/units.js';
 import type { DurationDistribution, MeasuredEstimate, ProgramStep } from '../../../queueing/network/index.js';
 import { usableStorageOf } from '../../contracts/deployment/stored-size.js';
 import { addRecordLimits, withRecordLimit } from '../../contracts/primitives/hot-partitions.js';
@@ -182,7 +182,7 @@ function oldVersions(view: Storage, written: MeasuredEstimate, growth: number): 
 
 function hasUsualDisks(view: Storage, architecture: Architecture): boolean {
   if (codeOf(view)) return false;
-  const declared = kindNamed(architecture, 'object_storage')?.properties.filter(({ name }) => DISK_PROPERTIES.has(name)) ?? [];
+  const declared = standardKindNamed(architecture, 'object_storage')?.properties.filter(({ name }) => DISK_PROPERTIES.has(name)) ?? [];
   return declared.every(({ name, default: text }) => {
     const usual = parseQuantity(text ?? '');
     return 'value' in usual && Math.abs(Number(property(view.component, name)) / usual.value - 1) < 1e-9;

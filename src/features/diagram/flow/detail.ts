@@ -10,6 +10,7 @@ import type { FlowDetail, Participant } from './flow.js';
 import { flowGraph, withFlowMetrics } from './flow-graph.js';
 import { callsInOrder, rowsOf } from './rows.js';
 import { flowSummaries, timeOf } from './summaries.js';
+import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
 
 /** The sequence and the metrics of a flow that the design has. Without results, and in a sketch, all metrics are unknown. */
 export function flowDetailOf(architecture: Architecture, name: string, judged: RunResults | null): FlowDetail {
@@ -48,7 +49,6 @@ export function onlyFlow(
 
 function participantsOf({ origin }: Flow, rows: FlowDetail['rows'], architecture: Architecture): Participant[] {
   const ids = new Set([origin, ...rows.flatMap((row) => (row.row === 'call' ? [row.from, row.to] : []))]);
-  const families = new Map(architecture.catalogue.kinds.map(({ name, family }) => [name, family]));
   const participants = [...ids].map((id): Participant => {
     const component = componentAt(architecture, id);
     const { kind = '', lineage = [], title = null } = component ?? {};
@@ -57,7 +57,7 @@ function participantsOf({ origin }: Flow, rows: FlowDetail['rows'], architecture
     return {
       id,
       kind,
-      family: families.get(kind) ?? '',
+      family: kindNamed(architecture, kind)?.family ?? '',
       icon,
       ...(picture !== undefined && { picture }),
       title: title === null || title.trim() === '' ? id : title,

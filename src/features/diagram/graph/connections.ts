@@ -145,7 +145,9 @@ export function referencesOf(architecture: Architecture, connections: readonly D
   const ids = new Set(architecture.components.map((component) => component.id));
   const containers = new Map(architecture.components.map(({ id, container }) => [id, container]));
   const usedAsContainer = new Set(containers.values());
-  const referringProperties = new Map(architecture.catalogue.kinds.map((kind) => [kind.name, componentProperties(architecture, kind)]));
+  const referringProperties = new Map(
+    architecture.catalogue.kinds.toReversed().map((kind) => [kind.name, componentProperties(architecture, kind)]),
+  );
   const found = new Map<string, DiagramEdge>();
   for (const component of architecture.components) {
     for (const name of referringProperties.get(component.kind) ?? []) {

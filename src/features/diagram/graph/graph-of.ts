@@ -35,6 +35,7 @@ import { technologyOf } from './technology.js';
 import { withSystems } from './systems.js';
 import { arrowKey, trafficOf } from './traffic.js';
 import { writtenRegionsOf } from './written-places.js';
+import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
 
 export interface GraphOptions {
   /** Source of the metrics on the cards; null draws none. */
@@ -84,7 +85,6 @@ export function graphOf(architecture: Architecture, { results: judged, findings,
   const containers = new Set([...shown].map((id) => places.get(id) ?? null));
   const worstFinding = worstFindings(components, findings);
   const failing = objectivesOf(architecture, judged).filter(({ verdict }) => verdict === 'fails');
-  const families = new Map(architecture.catalogue.kinds.map((kind) => [kind.name, kind.family]));
   const titleOf = (id: string): string => byId.get(id)?.title ?? byId.get(id)?.name ?? id;
   const callees = new Map<string, Set<string>>();
   for (const { from, to, mode } of visibleEdges) {
@@ -113,7 +113,7 @@ export function graphOf(architecture: Architecture, { results: judged, findings,
       const node = {
         id: component.id,
         kind: component.kind,
-        family: families.get(component.kind) ?? '',
+        family: kindNamed(architecture, component.kind)?.family ?? '',
         icon: component.lineage.find((kind) => ICONS.has(kind)) ?? 'component',
         name: component.name,
         title: component.title,

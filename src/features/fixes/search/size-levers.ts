@@ -121,8 +121,7 @@ function leverOf(variable: Variable, type: 'ladder' | 'cuts'): FixLever {
   const indexes = [...sizes.keys()];
   const options = (type === 'cuts' ? indexes.slice(0, written).reverse() : indexes.slice(written + 1)).map((index): CandidateEdit => {
     const { settings = [], text = '' } = sizes[index] ?? {};
-    const values =
-      settings.length > 1 ? settings.map((each) => `${nameOf(each)}: ${each.text}`) : [`${parameter ?? name}: ${text}`];
+    const values = settings.length > 1 ? settings.map((each) => `${nameOf(each)}: ${each.text}`) : [`${parameter ?? name}: ${text}`];
     return { title: titleOf(statement, values), changes: changesFor([variable], [index]) };
   });
   return { component: components[0] ?? statement.id, key: id, type, options };

@@ -186,10 +186,7 @@ function merged(changes: readonly Change[]): Change[] {
 function optionOf(changes: readonly Change[]): CandidateEdit {
   const values = changes.filter((each) => each.change === 'set');
   const settings = [...Map.groupBy(values, ({ component }) => component)].map(([id, own]) =>
-    fixTitleWithPlace(
-      own.map((each) => `\`${each.property}: ${each.value.replaceAll(/\s+/g, ' ')}\``).join(', '),
-      id,
-    ),
+    fixTitleWithPlace(own.map((each) => `\`${each.property}: ${each.value.replaceAll(/\s+/g, ' ')}\``).join(', '), id),
   );
   const spread = changes.flatMap((each) => (each.change === 'remove' ? each.component : []));
   const title = [

@@ -9,12 +9,6 @@ export function comparable(component: Item | undefined, kind: string): (Item & {
   });
 }
 
-/** True when two versions of a component spell a property differently. */
-export function isRespelled({ word, properties }: Item, other: Item | undefined): boolean {
-  const others = other?.word === word ? other.properties : [];
-  return properties.some(({ key }) => others.some((each) => each.key !== key && modelName([word], each.key) === modelName([word], key)));
-}
-
 /** The text of a property with its other name. It stays as it is when that name cannot state the value. */
 export function respelled(text: string, kind: string, name: string): string {
   return text.replace(/^(\w+)( *: *(?:assumed *)?)(\S+)/, (all, own: string, between: string, value: string) => {

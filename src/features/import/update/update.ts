@@ -4,7 +4,7 @@ import { mergeLines } from './merge-lines.js';
 import { ARROW, codeOf, masked, outlineOf, soleConstant, type Item } from './outline.js';
 import { updateQuestions } from './questions.js';
 import { editedRival } from './server-sizes.js';
-import { comparable, isRespelled, respelled } from './spellings.js';
+import { comparable, respelled } from './spellings.js';
 
 export interface Updated {
   readonly text: string;
@@ -59,9 +59,7 @@ export function updateDesign(previous: string, design: string, current: string):
       ),
     );
   };
-  const next = outlineOf(current);
-  const isReplaceable = design === previous && ![...own.items.values()].some((each) => isRespelled(each, next.get(each.key)));
-  return isReplaceable ? { text: current, conflicts: [] } : new Update(renamed(previous), own, renamed(current)).run();
+  return design === previous ? { text: current, conflicts: [] } : new Update(renamed(previous), own, renamed(current)).run();
 }
 
 /**
@@ -157,7 +155,7 @@ class Update {
 
   private change(old: Item | undefined, mine: Item, theirs: Item): void {
     const { base, own, next } = this;
-    if (old && base.of(old) === own.of(mine) && !isRespelled(mine, theirs)) {
+    if (old && base.of(old) === own.of(mine)) {
       if (this.isUsable(mine.key, next.of(theirs))) this.replace(mine.start, mine.lineEnd, next.of(theirs));
     } else if (mine.word === 'flow' || theirs.word === 'flow' || theirs.word === 'environment') {
       if (old?.code !== theirs.code && mine.code !== theirs.code) this.changeFlow(old, mine, theirs);
@@ -207,9 +205,8 @@ class Update {
         if (is) this.remove(is.start, was && base.of(was) === own.of(is) ? is.lineEnd : is.end);
       } else if (!this.isUsable(mine.key, bare(wanted))) continue;
       else if (!is) added.push(wanted);
-      else if (was && base.of(was) === own.of(is) && own.text[is.lineEnd] === '\n')
-        this.replace(is.start, is.lineEnd, respelled(next.of(wanted), theirs.word, is.name));
-      else this.replace(is.start, is.end, respelled(bare(wanted), theirs.word, is.name));
+      else if (was && base.of(was) === own.of(is) && own.text[is.lineEnd] === '\n') this.replace(is.start, is.lineEnd, next.of(wanted));
+      else this.replace(is.start, is.end, bare(wanted));
     }
     if (added.length === 0) return;
     const inline = added.map(bare).join('  ');

@@ -3,7 +3,7 @@ import { callEstimates, estimatesWithFallback, RECOVERY_TIME } from '../../../an
 import { tableOnDemand } from '../../../base/index.js';
 import { weightedEstimate, type EstimateLookup } from '../../../catalogue/contracts/metrics/estimate.js';
 import type { Figures, MetricValues, MetricValue } from '../../../catalogue/contracts/metrics/results.js';
-import { kindDeclarationOf, kindNamed, metricValue, UNIT_OF } from '../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed, kindDeclarationOf, metricValue, UNIT_OF } from '../../../catalogue/contracts/metrics/units.js';
 import { isKind, table, type Component, type KindDeclaration } from '../../../model/index.js';
 import type { CallMeasure, MeasuredEstimate } from '../../../queueing/network/index.js';
 import { withBacklogNoise } from './backlog-noise.js';
@@ -29,7 +29,7 @@ export function figuresOf(stage: Stage, records: Records, part: Part): Figures {
     const calls = measures[name];
     const recovery = part.recoveries?.get(name);
     const own = { ...(calls && { apdex: calls.apdex, in_flight: calls.inFlight }), ...(recovery && { [RECOVERY_TIME]: recovery }) };
-    return metricsOf(kindNamed(architecture, 'flow'), FLOW_METRICS, estimatesWithFallback(own, ofCalls(calls)));
+    return metricsOf(standardKindNamed(architecture, 'flow'), FLOW_METRICS, estimatesWithFallback(own, ofCalls(calls)));
   });
   const flowsOf = (id: string): string[] =>
     architecture.flows.flatMap(({ name, origin }) => (origin === id && records.flows.has(name) ? name : []));

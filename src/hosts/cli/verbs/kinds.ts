@@ -57,7 +57,9 @@ function kindJson(kind: KindDeclaration): JsonFormats['kinds']['kinds'][number] 
       doc,
       declaredBy,
     })),
-    metrics: kind.metrics.filter(({ name }) => isOfferedMetric(name)).map(({ name, dimension, doc, declaredBy }) => ({ name, unit: UNIT_OF[dimension], doc, declaredBy })),
+    metrics: kind.metrics
+      .filter(({ name }) => isOfferedMetric(name))
+      .map(({ name, dimension, doc, declaredBy }) => ({ name, unit: UNIT_OF[dimension], doc, declaredBy })),
     operations: kind.operations,
     parts: kind.parts,
   };

@@ -18,6 +18,7 @@ import { idleText, isExactZero, provenance, withInterval } from '../../../featur
 import type { Details, PaletteKind } from '../../../protocol/designs.js';
 import { derivationOf } from '../../../catalogue/kinds/derived-defaults.js';
 import { resolvedFactsOf } from '../../../catalogue/kinds/resolved-facts.js';
+import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
 
 /** The details of a component, which a panel shows beside the diagram. Null when there is no such component. */
 export function detailsOf(architecture: Architecture, results: RunResults | null, id: string): Details | null {
@@ -80,9 +81,9 @@ function propertiesOf(
 }
 
 /** The kinds that a new component can have: all that are not abstract. */
-export function paletteOf({ catalogue }: Architecture): readonly PaletteKind[] {
-  return catalogue.kinds
-    .filter(({ abstract }) => !abstract)
+export function paletteOf(architecture: Architecture): readonly PaletteKind[] {
+  return architecture.catalogue.kinds
+    .filter((kind) => !kind.abstract && kindNamed(architecture, kind.name) === kind)
     .map(({ name, family, doc, lineage }) => ({
       name,
       family,

@@ -2,7 +2,7 @@ import { countName, isKind, type Architecture, type Component, type PropertyDecl
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { notesWithoutMissingMetrics, assumptionsOf, assumptionsText } from '../../../analysis/measure/index.js';
 import { entriesByWorkload } from '../../../catalogue/contracts/stated-values.js';
-import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed, kindNamed } from '../../../catalogue/contracts/metrics/units.js';
 import { operatingModelOf } from '../../../catalogue/contracts/deployment/operating-model.js';
 import { assumedLineOf, assumedSentence } from '../../../features/report/assumed-structure.js';
 
@@ -27,9 +27,7 @@ export function assumptions(architecture: Architecture, results: RunResults, com
     const defaults = defaultsOf(architecture, component).filter(({ name }) => all || isDecisive(name, component));
     const text = defaults
       .map(({ name, default: value }) =>
-        name === 'time' && component.properties.workload !== undefined
-          ? 'time of its workload'
-          : `${name}: ${value ?? ''}`,
+        name === 'time' && component.properties.workload !== undefined ? 'time of its workload' : `${name}: ${value ?? ''}`,
       )
       .concat(entriesByWorkload(component).map((name) => `time of its workload for ${name}`))
       .join(', ');
@@ -58,7 +56,7 @@ function structureLines({ assumedStructure = [] }: RunResults, components: reado
 
 /** The defaults of the standard library that apply to a component. A default of the design's own kind is no assumption. */
 function defaultsOf(architecture: Architecture, { kind, lineage, written }: Component): readonly PropertyDeclaration[] {
-  const standard = lineage.map((name) => kindNamed(architecture, name)).find((each) => each?.builtin);
+  const standard = lineage.map((name) => standardKindNamed(architecture, name)).find((each) => each !== null);
   const own = new Map(kindNamed(architecture, kind)?.properties.map((each) => [each.name, each.default]));
   return (standard?.properties ?? []).filter(
     ({ name, default: value }) => value !== null && own.get(name) === value && !written.some((each) => each.name === name),

@@ -68,7 +68,7 @@ describe('setting a property', () => {
   });
 
   test('creates one body for several properties', async () => {
-    expect(await applyChanges('cache c', set('ttl', '5m'), set('replicas', '2'))).toBe('cache c { ttl: 5m  replication_factor: 2 }');
+    expect(await applyChanges('cache c', set('ttl', '5m'), set('replicas', '2'))).toBe('cache c { ttl: 5m  replicas: 2 }');
   });
 
   test('works for components with names of JavaScript properties', async () => {

@@ -5,7 +5,7 @@ import { memoiseByObject } from '../../../../base/index.js';
 import { GLOBAL_KINDS, isKind, parseQuantity, table, type Architecture, type Component, type Value } from '../../../../model/index.js';
 import { callGraph } from '../../../../catalogue/contracts/call-graph.js';
 import { withProperty } from '../../../../catalogue/contracts/fitted-values.js';
-import { kindNamed } from '../../../../catalogue/contracts/metrics/units.js';
+import { standardKindNamed } from '../../../../catalogue/contracts/metrics/units.js';
 import { locationsOf, regionOf, userRoundTrip } from '../../../../catalogue/contracts/primitives/network-distance.js';
 import { componentAt } from '../../../../catalogue/contracts/view.js';
 import { DEFAULT_REGION } from '../../../../catalogue/providers/infrastructure.js';
@@ -57,7 +57,7 @@ function newRegion(design: Architecture, { source, nameSource }: Component): Com
   const taken = new Set([components, flows, scenarios, views, systems, constants, environments].flat().map(({ name }) => name));
   let name = 'main';
   for (let count = 2; taken.has(name); count++) name = `main_${count}`;
-  const { lineage = [], properties: declared = [] } = kindNamed(design, 'region') ?? {};
+  const { lineage = [], properties: declared = [] } = standardKindNamed(design, 'region') ?? {};
   const properties = table<Value>();
   // A declared default is a text. For a region it is a quantity, or else a plain word.
   for (const each of declared) {

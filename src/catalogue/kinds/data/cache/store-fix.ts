@@ -1,6 +1,6 @@
 import type { Change, Fix } from '../../../../model/index.js';
 import { faultsOn } from '../../../contracts/design-index.js';
-import { kindNamed } from '../../../contracts/metrics/units.js';
+import { standardKindNamed } from '../../../contracts/metrics/units.js';
 import { propertyChange, type RuleContext } from '../../../contracts/rule.js';
 import type { Cache } from './engine.js';
 import { engineOf } from './engines/index.js';
@@ -28,7 +28,7 @@ export function storeFix(cache: Cache, context: RuleContext): Fix[] {
   if (kind !== 'cache' || parent !== null || source.file !== architecture.file || !engineOf(cache).persists) return [];
   const isNamed = subjectsOf(architecture).has(id) || faultsOn(architecture, id).length > 0;
   const hasSource = context.callsOf(id).some(({ call }) => call.onMiss !== null || call.then.length > 0);
-  const common = kindNamed(architecture, 'placed')?.properties.map(({ name }) => name) ?? [];
+  const common = standardKindNamed(architecture, 'placed')?.properties.map(({ name }) => name) ?? [];
   const fits = written.every(
     ({ name }) => name === 'engine' || name === 'replication_factor' || common.includes(name) || IN_A_STORE.has(name),
   );
