@@ -33,8 +33,8 @@ import { withLinkVariables } from '../programs/application/aws-links.js';
 import { findReplacedStores } from './cdk/replaced-stores.js';
 import { listReplacements, roleNotes } from './cdk/roles.js';
 import { withStandIns } from './aws-parts/stand-ins/index.js';
-import { terraformExport } from './terraform/folder-export.js';
-import { withVpc } from './terraform/roles/folder.js';
+import { terraformExport } from './terraform/index.js';
+import { withVpc } from './terraform/state/folder.js';
 import { withDerivedVariables } from '../programs/application/aws-references.js';
 import { withNeededVariables } from '../programs/application/needed-variables.js';
 

@@ -8,7 +8,7 @@ import type { Link, Part, Workload } from '../../../../catalogue/plan/types.js';
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { LAMBDA_VARIABLE_BYTES } from '../../../../catalogue/aws-plan/resource-quotas.js';
-import { takenNames } from '../../targets/terraform/program.js';
+import { takenNames } from './aws-variables.js';
 import { aliasesOf } from './aliases.js';
 import { isFunction, regionalHost, type ProgramPlan } from './aws-endpoints.js';
 import { variableBytes } from './aws-programs.js';

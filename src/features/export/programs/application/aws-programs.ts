@@ -4,7 +4,7 @@ import type { FunctionPlan } from '../../../../catalogue/aws-resources/managed-s
 import type { Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { LAMBDA_VARIABLE_BYTES, LINK_LENGTH } from '../../../../catalogue/aws-plan/resource-quotas.js';
-import { generatedVariables, takenNames } from '../../targets/terraform/program.js';
+import { generatedVariables, takenNames } from './aws-variables.js';
 import type { ProgramPlan } from './aws-endpoints.js';
 import { withoutClashes } from './contract.js';
 import { ExportRefused } from '../../folder/export-lock.js';

@@ -6,7 +6,7 @@ import { serverOf } from '../../../../catalogue/plan/program-faults.js';
 import { variableName } from './contract.js';
 import { ExportRefused } from '../../folder/export-lock.js';
 import { mountsOf } from '../../../../catalogue/aws-plan/file-system-mounts.js';
-import { takenNames } from '../../targets/terraform/program.js';
+import { takenNames } from './aws-variables.js';
 import { isFunction, type ProgramPlan } from './aws-endpoints.js';
 import { hasSecret, secretSources } from './aws-secrets.js';
 import { noteContent, type PlanNote } from '../../../../catalogue/plan-parts/note.js';

@@ -1,7 +1,15 @@
 // The values that a caller needs of a resource. `{name}` in a text is a field of the input, and of the output that fits it.
 import type { ManagedPlan } from '../../../../catalogue/aws-resources/managed-services.js';
-import type { ConnectedPlan, DatabasePlan, RegionResource, TargetPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { linksOf } from '../../targets/terraform/managed-links.js';
+import type {
+  ConnectedPlan,
+  DatabasePlan,
+  Dependency,
+  Origin,
+  RegionPlan,
+  RegionResource,
+  TargetPlan,
+} from '../../../../catalogue/aws-resources/plan.js';
+import { linksOf } from './aws-values.js';
 
 export interface Way {
   /** By the end of their names. */
@@ -118,4 +126,14 @@ export function filled<T>(text: string, valueOf: (field: string) => T): (T | str
 export function fieldsOf({ variables, secrets, arns, others }: Way): string[] {
   const named = [...variables.map(([, text]) => text), ...arns].flatMap((text) => text.match(/(?<=\{)\w+/g) ?? []);
   return [...new Set([...named, ...secrets.map(secretField), ...others])];
+}
+
+/** The components beyond the border that a service or a function calls. */
+export function connectedCallees({ connected = [] }: RegionPlan, { origin }: { readonly origin?: Origin }): ConnectedPlan[] {
+  return connected.filter(({ callers }) => callers.includes(origin?.key ?? ''));
+}
+
+/** False for a database in which the caller has its own user. */
+export function getsSecretOf({ calls = [] }: { readonly calls?: readonly Dependency[] }, { origin }: ConnectedPlan): boolean {
+  return !calls.some(({ key, hasOwnLogin }) => hasOwnLogin && key === origin.key);
 }

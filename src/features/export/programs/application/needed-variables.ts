@@ -8,7 +8,7 @@ import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
 import { referencesOf, type Architecture, type Attribute, type Component } from '../../../../model/index.js';
 import { programSteps } from '../take-over-steps.js';
-import { generatedVariables } from '../../targets/terraform/program.js';
+import { generatedVariables } from './aws-variables.js';
 import { isFunction, type ProgramPlan } from './aws-endpoints.js';
 import { prefixesOf } from './aws-references.js';
 import { secretSources } from './aws-secrets.js';

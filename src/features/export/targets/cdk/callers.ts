@@ -5,7 +5,7 @@ import { connectedAt, withConnected } from '../../../../catalogue/aws-resources/
 import type { ManagedPlan, UsePlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type { DatabasePlan, Dependency, Origin, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import type { ExternalCall } from '../../../../catalogue/aws-resources/plan-parts.js';
-import { apiGrantsOf, externalVariable, withKeys, withUrls } from '../aws-parts/external-services.js';
+import { apiGrantsOf, externalVariable, withKeys, withUrls } from '../../programs/application/external-services.js';
 import { balancerName } from './balancer.js';
 import { calledAddress } from './certificate.js';
 import { call, choice, inline, method, path, sum, type Code, type Given } from './code.js';

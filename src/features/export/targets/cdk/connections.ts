@@ -4,8 +4,19 @@ import { programsOf } from '../../programs/application/aws-endpoints.js';
 import { descriptionText } from '../../../../catalogue/aws-resources/texts.js';
 import type { ConnectedPlan, Dependency, Origin, Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../../programs/application/contract.js';
-import { connectedCallees, getsSecretOf, connectionsOf, leftOutCalls } from '../aws-parts/connections/inputs.js';
-import { filled, GROUP, KEY, secretField, targetField, targetsOf, wayTo, keyUse } from '../../programs/application/connection-fields.js';
+import { connectionsOf, leftOutCalls } from '../aws-parts/connections/inputs.js';
+import {
+  connectedCallees,
+  getsSecretOf,
+  filled,
+  GROUP,
+  KEY,
+  secretField,
+  targetField,
+  targetsOf,
+  wayTo,
+  keyUse,
+} from '../../programs/application/connection-fields.js';
 import type { ExportFile } from '../../output/files.js';
 import { call, constant, create, GAP, method, object, path, perform, sum, type Code, type Given, type Statement } from './code.js';
 import { printCode } from './print.js';

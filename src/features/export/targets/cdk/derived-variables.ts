@@ -6,7 +6,7 @@ import type { ProgramPlan } from '../../programs/application/aws-endpoints.js';
 import { hasSecret, secretSources } from '../../programs/application/aws-secrets.js';
 import { variableName } from '../../programs/application/contract.js';
 import { joined, pieceOf } from '../../programs/application/references.js';
-import { linksOf } from '../terraform/managed-links.js';
+import { linksOf } from '../../programs/application/aws-values.js';
 import { managedPath } from './callers.js';
 import { call, code, inline, method, sum, type Code, type Given } from './code.js';
 import { sha256 } from '../../output/sha256.js';

@@ -1,6 +1,6 @@
 import type { ExternalCall } from '../../../../catalogue/aws-resources/plan-parts.js';
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { externalCallsOf, withKeys } from '../aws-parts/external-services.js';
+import { externalCallsOf, withKeys } from '../../programs/application/external-services.js';
 import { call, constant, GAP, path, type Statement } from './code.js';
 import { sourceComment } from './scope.js';
 import { camel, pascal } from '../../output/javascript.js';

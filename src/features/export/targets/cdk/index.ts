@@ -30,7 +30,7 @@ import { earlyReplicas, replicasStack } from './recovery.js';
 import { Scope, type Division } from './scope.js';
 import { camel, pascal } from '../../output/javascript.js';
 import { appFile, backupRegions, stacksFile } from './stacks.js';
-import { externalSection } from '../aws-parts/external-services.js';
+import { externalSection } from '../../programs/application/external-services.js';
 import { externalSettings } from './external-services.js';
 import { testFile } from './test-file.js';
 import { authenticationSteps } from './authentication.js';

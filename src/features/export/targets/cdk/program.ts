@@ -3,14 +3,14 @@ import type { Plan, RegionPlan, ServicePlan } from '../../../../catalogue/aws-re
 import { withConnected } from '../../../../catalogue/aws-resources/connected.js';
 import { commonVariables, isFunction, programsOf, type ProgramPlan } from '../../programs/application/aws-endpoints.js';
 import { archiveOf } from '../../programs/application/archives.js';
-import { exampleSecret } from '../aws-parts/external-services.js';
+import { exampleSecret } from '../../programs/application/external-services.js';
 import { environmentOf, managedPath, secretsOf } from './callers.js';
 import { call, choice, code, create, inline, method, object, path, perform, sum, type Code, type Given, type Statement } from './code.js';
 import { camel } from '../../output/javascript.js';
 import { leaseVariables } from './leases.js';
 import { variableName } from '../../programs/application/contract.js';
-import { linksOf } from '../terraform/managed-links.js';
-import { generatedVariables } from '../terraform/program.js';
+import { linksOf } from '../../programs/application/aws-values.js';
+import { generatedVariables } from '../../programs/application/aws-variables.js';
 import { fixedArchitecture } from '../aws-parts/stand-ins/steps.js';
 import { STAND_IN } from '../../programs/stand-in/layout.js';
 import { derivedCode } from './derived-variables.js';

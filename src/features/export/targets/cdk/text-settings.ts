@@ -10,7 +10,7 @@ import {
   externalServicesOf,
   SECRET_PATTERN,
   URL_PATTERN,
-} from '../aws-parts/external-services.js';
+} from '../../programs/application/external-services.js';
 import { camel } from '../../output/javascript.js';
 
 export interface TextSetting {

@@ -2,10 +2,10 @@
 import { groupBy } from '../../../../../base/index.js';
 import { reasonText } from '../../../../../catalogue/aws-plan/border.js';
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
-import type { ConnectedPlan, Dependency, Origin, Plan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { SECRET_PATTERN, URL_PATTERN } from '../external-services.js';
+import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
+import { SECRET_PATTERN, URL_PATTERN } from '../../../programs/application/external-services.js';
 import { securityGroupMembers } from '../../../../../catalogue/aws-plan/security-group-members.js';
-import { fieldsOf, GROUP, KEY, targetField, targetsOf, wayTo } from '../../../programs/application/connection-fields.js';
+import { connectedCallees, fieldsOf, GROUP, KEY, targetField, targetsOf, wayTo } from '../../../programs/application/connection-fields.js';
 
 export interface Field {
   readonly name: string;
@@ -32,16 +32,6 @@ export function connectionsOf({ regions }: Pick<Plan, 'regions'>): Connection[] 
   return [...groupBy(all, ({ key }) => key).values()]
     .flatMap((same) => same.toSorted((a, b) => b.fields.length - a.fields.length).slice(0, 1))
     .filter(({ fields }) => fields.length > 0);
-}
-
-/** The components beyond the border that a service or a function calls. */
-export function connectedCallees({ connected = [] }: RegionPlan, { origin }: { readonly origin?: Origin }): ConnectedPlan[] {
-  return connected.filter(({ callers }) => callers.includes(origin?.key ?? ''));
-}
-
-/** False for a database in which the caller has its own user. */
-export function getsSecretOf({ calls = [] }: { readonly calls?: readonly Dependency[] }, { origin }: ConnectedPlan): boolean {
-  return !calls.some(({ key, hasOwnLogin }) => hasOwnLogin && key === origin.key);
 }
 
 /** The calls that need a rule for a CIDR block: from a security group to a component without a counterpart on AWS. */

@@ -16,7 +16,7 @@ export { ORIGIN_TOKEN_HEADER, VIEWER_ADDRESS_FUNCTION } from '../../../../../cat
 export { MAX_ZONES } from '../../../../../catalogue/aws-resources/plan.js';
 export { LOGIN_VARIABLES } from '../../../programs/application/contract.js';
 export { COLLECTOR_IMAGE, LOG_ROUTER_IMAGE } from '../../../programs/application/sidecar-images.js';
-export { SECRET_PATTERN } from '../../aws-parts/external-services.js';
+export { SECRET_PATTERN } from '../../../programs/application/external-services.js';
 
 export const ENVIRONMENT_PATTERN = `^[a-z][a-z0-9]{0,${ENVIRONMENT_LENGTH - 1}}$`;
 /** From `lib/constructs`. */

@@ -1,50 +1,75 @@
+import { smallNode } from '../../../../../catalogue/aws-plan/small-environment.js';
 import type { CachePlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { sized } from '../small.js';
-import { takeAlarms } from './alarms.js';
-import { Call, type Calls } from './call.js';
-import { takeGroup } from './connections.js';
-import { at, mapOf, plain } from './printed.js';
-import { takeSecret } from './sql-database.js';
+import { hasDataTiering } from '../../../../../catalogue/providers/aws/instance-classes.js';
+import { subnetIds } from '../references/network.js';
+import { cacheHost } from '../references/values.js';
+import { Call } from '../root/call.js';
+import type { Root } from '../root/root.js';
+import { mapOf } from '../syntax/blocks.js';
+import { comment, ref, template } from '../syntax/hcl.js';
+import { fromStep } from '../variables/cluster-migration.js';
+import { sized, unlessSmall } from '../variables/small.js';
+import { alarmsInput } from './alarm-inputs.js';
 
-export function callCache(calls: Calls, region: RegionPlan, plan: CachePlan): void {
-  const { key } = plan.origin;
-  const cache = new Call(calls, 'cache', region, plan.origin);
-  takeGroup(cache, plan.port);
-  takeSecret(cache, 'token[0]');
-  cache.take(`aws_elasticache_parameter_group.${key}`, 'this');
-  const needsGuard = plan.holdsData && plan.snapshots === 0 && !plan.follows && !plan.copy && !calls.isReplaced('cache');
-  const alone = plan.snapshots > 0 || needsGuard ? 'persistent[0]' : 'volatile[0]';
-  const variant = plan.follows || plan.copy ? 'member[0]' : alone;
-  const outputs = {
-    id: 'group_id',
-    primary_endpoint_address: 'host',
-    configuration_endpoint_address: 'cluster_host',
-    multi_az_enabled: 'facts.multi_az_enabled',
-  };
-  const group = cache.take(`aws_elasticache_replication_group.${key}`, variant, outputs);
-  cache.variant = group && `aws_elasticache_replication_group.${variant}`;
-  const printed = group ?? cache.take(`aws_elasticache_cluster.${key}`, 'this[0]', { cluster_address: 'host' });
-  cache.name('cache', at(printed, group ? 'replication_group_id' : 'cluster_id'), key);
+const NAME_LENGTH = 40;
+const GLOBAL_GROUP = 'aws_elasticache_global_replication_group';
+
+/** The caches of a region, with the subnet group that they share. Released stores keep that group. */
+export function callCaches(root: Root, region: RegionPlan): void {
+  if (region.caches.length === 0 && !root.folder.keepsSubnetGroup(region, 'cache')) return;
+  const label = root.label(region);
+  root.resource({ file: 'data.tf', region, origin: region.origin }, 'aws_elasticache_subnet_group', label, [
+    ['name', region.key === root.plan.home ? ref('local.name') : root.named(label)],
+    ['description', template('Caches of ', ref('local.name'))],
+    ['subnet_ids', subnetIds(root, region, 'isolated')],
+    ['tags', root.regionTags(region, root.named(label))],
+  ]);
+  for (const plan of region.caches) callCache(root, region, plan);
+}
+
+function callCache(root: Root, region: RegionPlan, plan: CachePlan): void {
+  const { origin, follows, copy, clustered } = plan;
+  const { key } = origin;
+  const cache = new Call(root, 'cache', region, origin);
+  const isValkey = plan.engine === 'valkey';
+  const isGlobal = follows !== undefined || copy !== undefined;
+  const description = origin.title ?? origin.component;
+  // A replaced module may lack the input `holds_data`.
+  const needsGuard = plan.holdsData && plan.snapshots === 0 && !isGlobal && !root.folder.replaces('cache');
+  if (isValkey) {
+    const alone = plan.snapshots > 0 || needsGuard ? 'persistent' : 'volatile';
+    cache.variant = `aws_elasticache_replication_group.${isGlobal ? 'member' : alone}[0]`;
+    if (plan.holdsData && !isGlobal) cache.guard(cache.variant);
+  }
+  cache.name('cache', key, NAME_LENGTH);
   cache.pass({
-    subnet_group: at(printed, 'subnet_group_name'),
-    description: plain(at(group, 'description')) === key ? undefined : at(group, 'description'),
+    subnet_group: root.ref(`aws_elasticache_subnet_group.${root.label(region)}`, 'name'),
+    description: isValkey && description !== key ? description : undefined,
     engine: plan.engine,
     engine_version: plan.version,
     family: plan.family,
-    instance: at(printed, 'node_type') ?? plan.nodeType,
-    global_role: plan.follows ? 'secondary' : plan.copy && 'primary',
-    follows: at(group, 'global_replication_group_id'),
-    clustered: group && plan.clustered,
-    cluster_mode: at(group, 'cluster_mode'),
-    shards: at(printed, group ? 'num_node_groups' : 'num_cache_nodes'),
+    instance: follows ? plan.nodeType : sized(smallNode(plan), fromStep(plan, 'shards', plan.nodeType, plan.migratedFrom ?? plan.nodeType)),
+    global_role: follows ? 'secondary' : copy && 'primary',
+    follows: follows && root.ref(`${GLOBAL_GROUP}.${follows.key}`, 'global_replication_group_id'),
+    clustered: isValkey && clustered,
+    cluster_mode: clustered && plan.migratedFrom !== undefined ? fromStep(plan, 'enabled', 'enabled', 'compatible') : undefined,
+    shards: !isValkey || clustered ? fromStep(plan, 'shards', plan.shards, 1) : undefined,
     read_replicas: sized(0, plan.replicas),
-    across_zones: at(group, 'multi_az_enabled') ?? plan.multiAz,
-    data_tiering: at(group, 'data_tiering_enabled'),
+    across_zones: isValkey ? unlessSmall(plan.multiAz) : plan.multiAz,
+    data_tiering: isValkey && hasDataTiering(plan.nodeType) && !follows ? copy !== undefined || unlessSmall(true) : undefined,
     backup_days: plan.snapshots,
     holds_data: needsGuard,
-    port: plan.port,
+    ...plan.inputs,
     parameters: mapOf(plan.parameters.map(({ name, value }) => [name, value])),
     watched_nodes: region.alarms.find(({ watches }) => watches === key)?.parts ?? undefined,
-    alarms: group && takeAlarms(cache, 'AWS/ElastiCache'),
+    alarms: isValkey ? alarmsInput(cache, 'AWS/ElastiCache') : undefined,
   });
+  if (copy)
+    root.resource({ file: 'data.tf', region, origin }, GLOBAL_GROUP, key, [
+      ['global_replication_group_id_suffix', root.named(key, NAME_LENGTH)],
+      ['primary_replication_group_id', root.module(key, 'group_id')],
+      comment('ElastiCache resizes the members only through their datastore.'),
+      ['cache_node_type', plan.nodeType],
+    ]);
+  root.output(`${key}_address`, `Address of ${origin.component} inside the network.`, cacheHost(root, plan));
 }

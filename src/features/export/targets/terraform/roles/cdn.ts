@@ -1,65 +1,97 @@
 import { allBehaviours, cacheBehaviours, sharedPolicies } from '../../../../../catalogue/aws-resources/cache-behaviours.js';
-import type { CdnPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
+import { needsAdditionalMetrics } from '../../../../../catalogue/aws-resources/edge-alarms.js';
+import { EDGE_REGION, type CdnOriginPlan, type CdnPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
+import { isOptInRegion } from '../../../../../catalogue/aws-resources/offerings.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { ORIGIN_TOKEN } from '../closed-origins.js';
-import { Call, type Calls } from './call.js';
-import { at, blocksAt, mapOf, plain, record } from './printed.js';
-import { takeBucket } from './storage.js';
+import { siteOriginsOf } from '../../../readme/site-upload.js';
+import { gatewayHost } from '../references/managed.js';
+import { hostName, keyArn } from '../references/network.js';
+import { addCertificate } from '../resources/certificate.js';
+import { ORIGIN_TOKEN } from '../resources/closed-origins.js';
+import { addFirewallKey } from '../resources/edge-keys.js';
+import { Call } from '../root/call.js';
+import { PREFIX_LENGTH } from '../root/names.js';
+import type { Root } from '../root/root.js';
+import { mapOf, record } from '../syntax/blocks.js';
+import { ref, template, type Expression } from '../syntax/hcl.js';
+import { callFirewall, FIREWALL } from './firewall.js';
 
-/** Its alarms stay in the root, because their topics can be in another region. */
-export function callCdn(calls: Calls, region: RegionPlan, plan: CdnPlan): void {
-  const { key } = plan.origin;
-  const cdn = new Call(calls, 'cdn', region, plan.origin);
-  const printed = cdn.take(`aws_cloudfront_distribution.${key}`, 'this', {
-    id: 'id',
-    arn: 'arn',
-    domain_name: 'host',
-    hosted_zone_id: 'zone_id',
-  });
-  const logs = takeBucket(cdn, calls.scope.partLabel(key, 'logs'), {}, 'logs');
-  cdn.name('log_bucket', at(logs, 'bucket_prefix'), 'cdn-logs-');
-  cdn.name('access_control', at(cdn.take(`aws_cloudfront_origin_access_control.${key}`, 'this[0]'), 'name'), key);
-  for (const kind of new Set(plan.origins.map(({ on }) => on)))
-    cdn.name(`${kind}_policy`, at(cdn.take(`aws_cloudfront_cache_policy.${key}_${kind}`, `this["${kind}"]`), 'name'), `${key}-${kind}`);
-  for (const name of sharedPolicies(plan).keys())
-    cdn.name(`${name}_policy`, at(cdn.take(`aws_cloudfront_cache_policy.${key}_${name}`, `shared["${name}"]`), 'name'), `${key}-${name}`);
-  cdn.name('headers_policy', at(cdn.take(`aws_cloudfront_response_headers_policy.${key}`, 'shared[0]'), 'name'), key);
-  const origins = blocksAt(printed, 'origin').map((each) => {
-    const name = plain(at(each, 'origin_id'));
-    const { on = 'bucket', grpc, spare, getsViewerHost, cachedPaths } = plan.origins.find(({ to }) => to === name) ?? {};
-    return [
-      name,
-      record({
-        kind: on,
-        host: at(each, 'domain_name'),
-        timeout: at(each, 'custom_origin_config.origin_read_timeout'),
-        grpc,
-        viewer_host: getsViewerHost ? true : undefined,
-        dynamic: cachedPaths ? true : undefined,
-        spare: spare?.key,
-      }),
-    ] as const;
-  });
-  cdn.name('function', at(cdn.take(`aws_cloudfront_function.${key}`, 'viewer_address[0]'), 'name'), key);
-  const closed = plan.origins.filter(({ getsToken }) => getsToken).map(({ to }) => to);
+/** Its alarms are in the root, because their topics can be in another region. */
+export function callCdn(root: Root, region: RegionPlan, plan: CdnPlan): void {
+  const { origin, firewall, domains, origins } = plan;
+  const { key, component } = origin;
+  const isAtEdge = region.code === EDGE_REGION;
+  if (firewall ? !isAtEdge : domains.length > 0) root.heading('edge.tf', origin, 'CloudFront');
+  if (firewall)
+    callFirewall(root, region, origin, firewall, {
+      log_key_arn: isAtEdge ? keyArn(root, region, 'logs') : addFirewallKey(root, region, origin),
+    });
+  const certificate = addCertificate(root, region, origin, domains, { code: isAtEdge ? undefined : EDGE_REGION });
+  const cdn = new Call(root, 'cdn', region, origin);
+  const closed = origins.filter(({ getsToken }) => getsToken).map(({ to }) => to);
+  passNames(cdn, plan);
   cdn.pass({
     token: closed.length > 0 ? ORIGIN_TOKEN : undefined,
     token_origins: closed,
-    viewer_address_origins: plan.origins.filter(({ getsViewerAddress }) => getsViewerAddress).map(({ to }) => to),
+    viewer_address_origins: origins.filter(({ getsViewerAddress }) => getsViewerAddress).map(({ to }) => to),
     ttl_seconds: plan.ttl,
-    opt_in: plan.isOptIn ? true : undefined,
+    opt_in: plan.isOptIn,
     compress: plan.compress,
-    key_headers: plan.origins.some(({ on }) => on !== 'bucket') ? plan.keyHeaders : undefined,
-    domains: at(printed, 'aliases'),
-    certificate_arn: at(printed, 'viewer_certificate.acm_certificate_arn'),
-    firewall_arn: at(printed, 'web_acl_id'),
-    additional_metrics: cdn.take(`aws_cloudfront_monitoring_subscription.${key}`, 'this[0]') !== undefined,
-    log_region: at(logs, 'region'),
-    default_origin: plan.origins[0]?.to,
-    default_shared: allBehaviours(plan).at(-1)?.shared ?? undefined,
-    origins: mapOf([...new Map(origins)]),
+    key_headers: origins.some(({ on }) => on !== 'bucket') ? plan.keyHeaders : undefined,
+    domains: domains.length > 0 ? domains.map((domain) => hostName(domain)) : undefined,
+    certificate_arn: certificate,
+    firewall_arn: firewall ? root.module(key, 'arn', FIREWALL) : undefined,
+    additional_metrics: needsAdditionalMetrics(region, plan),
+    // CloudFront delivers no logs to opt-in regions.
+    log_region: isOptInRegion(region.code) ? EDGE_REGION : undefined,
+    default_origin: origins[0]?.to,
+    default_shared: allBehaviours(plan).at(-1)?.shared,
+    origins: originsInput(root, plan),
     routes: cacheBehaviours(plan).map(({ path, target, isCached, shared }) =>
-      record({ path, origin: target.to, cached: isCached && target.cachedPaths ? true : undefined, shared: shared ?? undefined }),
+      record({ path, origin: target.to, cached: isCached && Boolean(target.cachedPaths), shared }),
     ),
   });
+  root.output(`${key}_url`, `URL of ${component}.`, template('https://', root.module(key, 'host')));
+  if (siteOriginsOf(root.plan, plan).length > 0)
+    root.output(`${key}_distribution_id`, `ID of ${component}, for invalidations.`, root.module(key, 'id'));
+}
+
+function passNames(cdn: Call, plan: CdnPlan): void {
+  const { key } = plan.origin;
+  const kinds = new Set(plan.origins.map(({ on }) => on));
+  const shared = [...sharedPolicies(plan).keys()];
+  cdn.name('log_bucket', 'cdn-logs', PREFIX_LENGTH, { end: '-' });
+  if (kinds.has('bucket')) cdn.name('access_control', key, 64);
+  for (const name of [...kinds, ...shared]) cdn.name(`${name}_policy`, `${key}_${name}`, 128);
+  if (shared.length > 0) cdn.name('headers_policy', key, 128);
+  if (plan.origins.some(({ getsViewerAddress }) => getsViewerAddress)) cdn.name('function', key, 64);
+}
+
+/** A bucket's spare is an origin too. */
+function originsInput(root: Root, { origins }: CdnPlan): Expression {
+  const names = new Set(origins.flatMap(({ to, spare }) => (spare ? [to, spare.key] : to)));
+  return mapOf(
+    [...names].map((name) => {
+      const plan = origins.find(({ to }) => to === name);
+      return [name, plan ? originOf(root, plan) : record({ kind: 'bucket', host: root.module(name, 'domain_name') })];
+    }),
+  );
+}
+
+function originOf(root: Root, plan: CdnOriginPlan): Expression {
+  return record({
+    kind: plan.on,
+    host: hostOf(root, plan),
+    timeout: plan.on === 'bucket' ? undefined : plan.timeout,
+    grpc: plan.grpc,
+    viewer_host: plan.on === 'balancer',
+    dynamic: Boolean(plan.cachedPaths),
+    spare: plan.spare?.key,
+  });
+}
+
+function hostOf(root: Root, { on, to, name, key }: CdnOriginPlan): Expression {
+  if (on === 'bucket') return root.module(to, 'domain_name');
+  if (on === 'gateway') return gatewayHost(root, to);
+  return name?.from === 'domain' ? hostName(name.domain, name.subdomain) : ref(`var.${key}_name`);
 }

@@ -1,48 +1,38 @@
+// DocumentDB and Neptune.
 import type { DocumentsPlan, GraphPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { ref } from '../syntax/hcl.js';
-import { takesOver } from '../take-over.js';
-import { takeAlarms } from './alarms.js';
-import { Call, type Calls } from './call.js';
-import { takeGroup } from './connections.js';
-import { at, type Fields } from './printed.js';
-import { parameterInputs, secretCopies, takeSecret } from './sql-database.js';
+import { distantKeys } from '../references/network.js';
+import { Call } from '../root/call.js';
+import type { Root } from '../root/root.js';
+import { takesOver } from '../variables/take-over.js';
+import { alarmsInput } from './alarm-inputs.js';
+import { parameterInputs } from './sql-database.js';
 
-export function callDocuments(calls: Calls, region: RegionPlan, plan: DocumentsPlan): void {
-  const database = new Call(calls, 'document_database', region, plan.origin);
+/** Length limit of cluster names. AWS allows 63 characters, and the suffixes of snapshots and instances need some of them. */
+const NAME_LENGTH = 50;
+
+export function callDocuments(root: Root, region: RegionPlan, plan: DocumentsPlan): void {
+  const database = new Call(root, 'document_database', region, plan.origin);
+  passCluster(database, plan, 'aws_docdb_cluster');
   database.pass({
-    ...takeCluster(database, plan, 'aws_docdb'),
     ...parameterInputs(plan),
-    secret_copies: secretCopies(takeSecret(database, 'master["1"]')),
-    alarms: takeAlarms(database, 'AWS/DocDB'),
+    secret_copies: plan.follows ? undefined : distantKeys(root, plan.replicatesTo),
+    alarms: alarmsInput(database, 'AWS/DocDB'),
   });
 }
 
-export function callGraph(calls: Calls, region: RegionPlan, plan: GraphPlan): void {
-  const database = new Call(calls, 'graph_database', region, plan.origin);
-  database.pass({ ...takeCluster(database, plan, 'aws_neptune'), alarms: takeAlarms(database, 'AWS/Neptune') });
+export function callGraph(root: Root, region: RegionPlan, plan: GraphPlan): void {
+  const database = new Call(root, 'graph_database', region, plan.origin);
+  passCluster(database, plan, 'aws_neptune_cluster');
+  database.pass({ alarms: alarmsInput(database, 'AWS/Neptune') });
 }
 
-/** `service` is the start of the resource types. */
-function takeCluster(database: Call, plan: DocumentsPlan | GraphPlan, service: string): Fields {
-  const { id, calls, region } = database;
+function passCluster(database: Call, plan: DocumentsPlan | GraphPlan, type: string): void {
+  const { root, region, id } = database;
   const isGlobal = plan.replicatesTo.length > 0;
-  const variant = isGlobal ? 'source[0]' : 'this[0]';
-  takeGroup(database, plan.port ?? undefined);
-  database.take(`aws_cloudwatch_log_group.${id}_database`, 'database');
-  for (const type of ['subnet_group', 'cluster_parameter_group']) database.take(`${service}_${type}.${id}`, 'this');
-  database.take(`${service}_cluster_instance.${id}`, 'this', { '': 'facts.instances' });
-  database.take(`${service}_global_cluster.${id}`, 'this[0]');
-  const cluster = database.take(`${service}_cluster.${id}`, variant, {
-    endpoint: 'host',
-    reader_endpoint: 'reader_host',
-    arn: 'arn',
-    cluster_resource_id: 'resource_id',
-    storage_encrypted: 'facts.storage_encrypted',
-  });
-  database.variant = `${service}_cluster.${variant}`;
-  database.name('database', at(cluster, 'cluster_identifier'), id);
-  return {
+  database.variant = `${type}.${isGlobal ? 'source' : 'this'}[0]`;
+  database.name('database', id, NAME_LENGTH);
+  database.pass({
     engine_version: plan.version,
     family: plan.family,
     instance: plan.instanceClass,
@@ -50,7 +40,8 @@ function takeCluster(database: Call, plan: DocumentsPlan | GraphPlan, service: s
     backup_days: plan.backupDays,
     port: plan.port,
     global: isGlobal,
-    follows: plan.follows && ref(`module.${calls.labelOf(plan.follows.key)}.global_cluster`),
+    follows: plan.follows && root.module(plan.follows.key, 'global_cluster'),
     promoted: plan.follows ? takesOver(region) : undefined,
-  };
+  });
+  root.output(`${id}_address`, `Address of ${plan.origin.component} inside the network.`, root.module(id, 'host'));
 }

@@ -1,23 +1,23 @@
-import type { CdnPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
-import type { BalancerPlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { Call, type Calls } from './call.js';
-import { at, blocksAt, record } from './printed.js';
+import { BASELINE } from '../../../../../catalogue/aws-plan/security-defaults.js';
+import type { Origin } from '../../../../../catalogue/aws-resources/plan-parts.js';
+import type { FirewallPlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
+import { Call } from '../root/call.js';
+import type { Root } from '../root/root.js';
+import { record, type Fields } from '../syntax/blocks.js';
 
-export function callFirewall(calls: Calls, region: RegionPlan, { origin, firewall: plan }: BalancerPlan | CdnPlan): void {
-  if (!plan) return;
-  const { key } = origin;
+/** The suffix of the call, beside that of the load balancer or the CDN. */
+export const FIREWALL = '-firewall';
+
+/** `target` has the inputs that differ between a load balancer and a CDN. */
+export function callFirewall(root: Root, region: RegionPlan, origin: Origin, plan: FirewallPlan, target: Fields): void {
   const { rate } = plan;
-  const firewall = new Call(calls, 'firewall', region, origin, '-firewall');
-  const printed = firewall.take(`aws_wafv2_web_acl.${key}`, 'this', { arn: 'arn' });
-  const arn = at(firewall.take(`aws_wafv2_web_acl_association.${key}`, 'this[0]'), 'resource_arn');
-  firewall.take(`aws_wafv2_web_acl_logging_configuration.${key}`, 'this');
-  firewall.name('web_acl', at(printed, 'name'), key);
+  const firewall = new Call(root, 'firewall', region, origin, FIREWALL);
+  firewall.name('web_acl', origin.key, 128);
   firewall.pass({
-    load_balancer: arn && record({ arn }),
-    log_key_arn: at(firewall.take(`aws_cloudwatch_log_group.${key}_firewall`, 'this'), 'kms_key_id'),
+    ...target,
     only_count: plan.counts,
     uploads: plan.uploads,
     rate_limit: rate && record({ requests: rate.limit, window_seconds: rate.window, per: rate.per, header: rate.header }),
-    managed_rules: blocksAt(printed, 'rule.statement.managed_rule_group_statement').flatMap((each) => at(each, 'name') ?? []),
+    managed_rules: plan.managedRules ? BASELINE.managedRules : [],
   });
 }

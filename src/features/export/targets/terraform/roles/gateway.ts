@@ -1,56 +1,97 @@
+import { gatewayRoutes, preflightRoutes } from '../../../../../catalogue/aws-plan/listener-rules.js';
+import { CORS } from '../../../../../catalogue/aws-plan/security-defaults.js';
+import { connectedAt } from '../../../../../catalogue/aws-resources/connected.js';
 import type { GatewayPlan, RoutePlan } from '../../../../../catalogue/aws-resources/managed-services.js';
-import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { gatewayRoutes } from '../../../../../catalogue/aws-plan/listener-rules.js';
-import type { Expression } from '../syntax/hcl.js';
-import { takeAlarms } from './alarms.js';
-import { Call, type Calls } from './call.js';
-import { takeGroup } from './connections.js';
-import { argumentsOf, at, blocksAt, mapOf, record } from './printed.js';
+import { domainsTo, type RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
+import { ZONE_WITHOUT_VPC_LINKS } from '../../../../../catalogue/providers/aws/vpc-link-zones.js';
+import type { AuthenticationSetting } from '../../aws-parts/authentication-inputs.js';
+import { functionArn } from '../references/managed.js';
+import { hostName, subnetIds } from '../references/network.js';
+import { addCertificate } from '../resources/certificate.js';
+import { Call } from '../root/call.js';
+import type { Root } from '../root/root.js';
+import { mapOf, record } from '../syntax/blocks.js';
+import { binary, call, choice, forEach, ref, template, type Expression } from '../syntax/hcl.js';
+import { connectedOr, connectionField } from '../variables/connections.js';
+import { authenticationSetting } from '../variables/entries.js';
+import { alarmsInput } from './alarm-inputs.js';
 
-export function callGateway(calls: Calls, region: RegionPlan, plan: GatewayPlan): void {
-  const { key } = plan.origin;
-  const gateway = new Call(calls, 'gateway', region, plan.origin);
-  takeGroup(gateway);
-  const api = gateway.take(`aws_apigatewayv2_api.${key}`, 'this', { id: 'id', api_endpoint: 'url', execution_arn: 'execution_arn' });
-  gateway.name('api', at(api, 'name'), key);
-  gateway.take(`aws_cloudwatch_log_group.${key}_requests`, 'requests');
-  for (const type of ['stage', 'api_mapping']) gateway.take(`aws_apigatewayv2_${type}.${key}`, 'this');
-  const domain = gateway.take(`aws_apigatewayv2_domain_name.${key}`, 'this', { '*': 'domains' });
-  const [tokens] = blocksAt(gateway.take(`aws_apigatewayv2_authorizer.${key}`, 'this[0]'), 'jwt_configuration');
+const AUTHORIZATION_TYPES = { tokens: 'JWT', function: 'CUSTOM', iam: 'AWS_IAM' } as const;
+
+export function callGateway(root: Root, region: RegionPlan, plan: GatewayPlan): void {
+  const { origin, authorization } = plan;
+  const { key } = origin;
+  const gateway = new Call(root, 'gateway', region, origin);
+  const domains = domainsTo(root.plan, key).map((domain) => domain.origin.key);
   const routes = plan.routes.flatMap((route) =>
-    gatewayRoutes(plan, route).map(([label, request]) => ({
-      label,
-      request,
-      target: route.to,
-      printed: gateway.take(`aws_apigatewayv2_route.${label}`, `this["${label}"]`),
-    })),
+    gatewayRoutes(plan, route).map(([label, request]) => [label, record({ request, target: route.to })] as const),
   );
+  const preflights = preflightRoutes(plan);
+  gateway.name('api', key, 128);
   gateway.pass({
     rate_limit: plan.throttle.rate,
     burst: plan.throttle.burst,
-    link_subnet_ids: at(gateway.take(`aws_apigatewayv2_vpc_link.${key}`, 'this[0]'), 'subnet_ids'),
-    authorization: at(routes[0]?.printed, 'authorization_type') ?? 'NONE',
-    tokens:
-      tokens &&
-      record({ issuer: at(tokens, 'issuer'), audience: at(tokens, 'audience'), scopes: at(routes[0]?.printed, 'authorization_scopes') }),
-    authorizer_arn: at(gateway.take(`aws_lambda_permission.${key}`, 'authorizer[0]'), 'function_name'),
-    domains: at(domain, 'for_each'),
-    certificate_arn: at(domain, 'domain_name_configuration.certificate_arn'),
-    targets: mapOf(plan.routes.map((route) => [route.to, takeTarget(gateway, route)])),
+    link_subnet_ids: plan.routes.some(({ on }) => on === 'balancer') ? linkSubnets(root, region) : undefined,
+    authorization: authorization && routes.length > 0 ? AUTHORIZATION_TYPES[authorization.by] : 'NONE',
+    tokens: tokensInput(root, region, plan),
+    authorizer_arn: authorization?.by === 'function' ? authenticationSetting(origin, 'authorizer_arn') : undefined,
+    domains:
+      domains.length > 0
+        ? call(
+            'toset',
+            domains.map((domain) => hostName(domain)),
+          )
+        : undefined,
+    certificate_arn: addCertificate(root, region, origin, domains),
+    targets: mapOf(plan.routes.map((route) => [route.to, targetOf(root, region, route)])),
     payload_format: plan.payloadFormat,
-    routes: mapOf(routes.map(({ label, request, target }) => [label, record({ request, target })])),
-    cors: argumentsOf(blocksAt(api, 'cors_configuration')[0]),
-    preflight_routes: at(gateway.take(`aws_apigatewayv2_route.${key}__preflight`, 'preflight'), 'for_each'),
-    alarms: takeAlarms(gateway, 'AWS/ApiGateway'),
+    routes: mapOf(routes),
+    cors: plan.answersPreflights ? CORS_INPUT : undefined,
+    preflight_routes: preflights.length > 0 ? call('toset', preflights) : undefined,
+    alarms: alarmsInput(gateway, 'AWS/ApiGateway'),
+  });
+  root.output(`${key}_url`, `URL of ${origin.component}.`, root.module(key, 'url'));
+}
+
+const CORS_INPUT = record({
+  allow_origins: CORS.allowOrigins,
+  allow_methods: CORS.allowMethods,
+  allow_headers: CORS.allowHeaders,
+  expose_headers: CORS.exposeHeaders,
+  max_age: CORS.maxAge,
+});
+
+/** API Gateway has no VPC links in some zones. */
+function linkSubnets(root: Root, region: RegionPlan): Expression {
+  const zone = ZONE_WITHOUT_VPC_LINKS.get(region.code);
+  if (!zone) return subnetIds(root, region, 'private');
+  const id = choice(binary(ref('subnet.availability_zone_id'), '==', zone.id), '', ref('subnet.id'));
+  return call('compact', forEach(['subnet'], root.network(region, 'private_subnets'), id));
+}
+
+function tokensInput(root: Root, region: RegionPlan, { origin, authorization, routes }: GatewayPlan): Expression | undefined {
+  if (authorization?.by !== 'tokens') return undefined;
+  const { users, needsScope } = authorization;
+  const setting = (name: AuthenticationSetting): Expression => authenticationSetting(origin, name);
+  return record({
+    issuer: users === null ? setting('token_issuer') : issuerOf(root, region, users),
+    audience: [users === null ? setting('token_audience') : connectedOr(region, users, 'client_id', root.module(users, 'client_id'))],
+    scopes: needsScope && routes.length > 0 ? call('split', ' ', setting('token_scopes')) : undefined,
   });
 }
 
-function takeTarget(gateway: Call, { key, to, timeoutMs, clientHeader }: RoutePlan): Expression {
-  const permission = gateway.take(`aws_lambda_permission.${key}`, `target["${to}"]`);
+function issuerOf(root: Root, region: RegionPlan, pool: string): Expression {
+  if (!connectedAt(region, pool)) return template('https://', root.module(pool, 'issuer'));
+  return template(`https://cognito-idp.${region.code}.amazonaws.com/`, connectionField(pool, 'user_pool_id'));
+}
+
+function targetOf(root: Root, region: RegionPlan, { to, timeoutMs, clientHeader }: RoutePlan): Expression {
+  const lambda = region.managed.filter((plan) => plan.is === 'function').find(({ origin }) => origin.key === to);
   return record({
-    arn: at(gateway.take(`aws_apigatewayv2_integration.${key}`, `this["${to}"]`), 'integration_uri'),
+    arn: lambda ? functionArn(root, lambda) : root.module(to, 'listener_arn'),
     timeout_ms: timeoutMs,
-    function: permission && record({ name: at(permission, 'function_name'), alias: at(permission, 'qualifier') }),
+    function:
+      lambda && record({ name: root.module(to, 'name'), alias: lambda.provisioned > 0 ? root.module(to, 'alias.name') : undefined }),
     client_header: clientHeader,
   });
 }

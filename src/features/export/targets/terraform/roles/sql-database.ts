@@ -1,79 +1,44 @@
+import { versionLine } from '../../../../../catalogue/aws-plan/engine-version.js';
+import { smallClass } from '../../../../../catalogue/aws-plan/small-environment.js';
 import { isAurora } from '../../../../../catalogue/aws-resources/database-cluster.js';
 import type { DatabasePlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { versionLine } from '../../../../../catalogue/aws-plan/engine-version.js';
-import { instancesAddress } from '../database-addresses.js';
-import { ref, type Block, type Expression } from '../syntax/hcl.js';
-import { isSharded } from '../links.js';
-import { baseName } from '../shards.js';
-import { sized } from '../small.js';
-import { takesOver } from '../take-over.js';
-import { takeAlarms, usedAlarms } from './alarms.js';
-import { Call, type Calls } from './call.js';
-import { takeGroup } from './connections.js';
-import { at, blocksAt, mapOf, plain, record, type Fields } from './printed.js';
+import { shardOrder } from '../../../../../catalogue/plan-parts/shard-order.js';
+import { isSharded } from '../../../programs/application/aws-values.js';
+import { CLIENTS } from '../../../programs/database-users/script.js';
+import { USERS_TEMPLATE } from '../../../programs/database-users/template.js';
+import { primaryHosts, secretArn, shardsOf, USERS } from '../references/databases.js';
+import { distantKeys, groupId } from '../references/network.js';
+import { Call, ROLE_LENGTH } from '../root/call.js';
+import type { Root } from '../root/root.js';
+import { mapOf, record, type Fields } from '../syntax/blocks.js';
+import { access, call, forEach, ref, template, type Expression } from '../syntax/hcl.js';
+import { sized, unlessSmall } from '../variables/small.js';
+import { takesOver } from '../variables/take-over.js';
+import { alarmsInput, thresholdOf, usedAlarms } from './alarm-inputs.js';
 
-export function callDatabase(calls: Calls, region: RegionPlan, plan: DatabasePlan): void {
-  const { key } = plan.origin;
-  const database = new Call(calls, 'sql_database', region, plan.origin);
-  const first = firstShard(plan);
-  database.take(`aws_db_parameter_group.${key}`, 'this');
-  const facts = ['multi_az', 'allocated_storage', 'storage_encrypted', 'publicly_accessible'].map(
-    (name) => [name, `facts.${name}`] as const,
-  );
-  const primary = database.take(`aws_db_instance.${key}_primary`, `primary${first}`, {
-    '*': `primaries${first}`,
-    address: 'host',
-    ...Object.fromEntries(facts),
-  });
+/** Length limit of database names, with room for the numbers of a shard and a replica. */
+const NAME_LENGTH = 50;
+
+/** The databases of RDS and Aurora in a region, with the subnet group that they share. Released stores keep that group. */
+export function callDatabases(root: Root, region: RegionPlan): void {
+  if (region.databases.length === 0 && !root.folder.keepsSubnetGroup(region, 'database')) return;
+  new Call(root, 'database_group', region).name('role', root.label(region, 'database_monitoring'), ROLE_LENGTH);
+  for (const plan of region.databases) {
+    callDatabase(root, region, plan);
+    callDatabaseUsers(root, region, plan);
+  }
+}
+
+/** Both modules have the same addresses for the parts that they share, so a change of the engine keeps those. */
+function callDatabase(root: Root, region: RegionPlan, plan: DatabasePlan): void {
+  const database = new Call(root, isAurora(plan) ? 'aurora' : 'sql_database', region, plan.origin);
+  database.name('database', plan.origin.key, NAME_LENGTH);
   database.pass({
-    ...takeShards(database, plan, primary),
-    storage_gib: plan.storage,
-    max_storage_gib: plan.maxStorage,
-    standby: at(primary, 'multi_az'),
-    follows: plan.follows && ref(`module.${calls.labelOf(plan.follows.key)}.primaries`),
-    promoted: plan.follows ? takesOver(region) : undefined,
-  });
-}
-
-export function callAurora(calls: Calls, region: RegionPlan, plan: DatabasePlan): void {
-  const { key } = plan.origin;
-  const database = new Call(calls, 'aurora', region, plan.origin);
-  const first = firstShard(plan);
-  database.take(`aws_rds_cluster_parameter_group.${key}`, 'this');
-  database.take(`aws_rds_cluster.${key}`, `this${first}`, {
-    '*': `clusters${first}`,
-    endpoint: 'host',
-    reader_endpoint: 'reader_host',
-    storage_encrypted: 'facts.storage_encrypted',
-  });
-  const writer = database.take(instancesAddress(plan, 'primary'), `primary${first}`, {
-    '': 'facts.writers',
-    publicly_accessible: 'facts.publicly_accessible',
-  });
-  database.pass({ ...takeShards(database, plan, writer), acu: plan.acu && record({ ...plan.acu }) });
-}
-
-/** The key in the module of a printed block without `for_each`. */
-function firstShard(plan: DatabasePlan): string {
-  return isSharded(plan) ? '' : '["1"]';
-}
-
-/** The parts that RDS and Aurora share. They have the same addresses in both modules, so a change of the engine keeps them. */
-function takeShards(database: Call, plan: DatabasePlan, primary: Block | undefined): Fields {
-  const { id, calls } = database;
-  takeGroup(database, plan.port);
-  database.take(`aws_cloudwatch_log_group.${id}_database`, 'database');
-  const instances = isSharded(plan)
-    ? undefined
-    : Array.from({ length: plan.replicas }, (_, index) => [`["${index + 1}"]`, `["1-${index + 1}"]`] as const);
-  database.take(instancesAddress(plan, 'replica'), 'replica', isAurora(plan) ? {} : { '*': 'replicas' }, { instances });
-  database.name('database', baseName(calls.scope, plan), id);
-  return {
-    group: database.sibling('database_group'),
+    group: root.regional(region, 'database_group'),
     engine: plan.engine,
     engine_version: versionLine(plan),
     family: plan.family === plan.engine + versionLine(plan) ? undefined : plan.family,
-    instance: at(primary, 'instance_class'),
+    instance: sized(smallClass(plan), plan.instanceClass),
     read_replicas: sized(0, plan.replicas),
     shards: plan.shards.length,
     number_first_shard: plan.layout === 'sharded',
@@ -85,8 +50,20 @@ function takeShards(database: Call, plan: DatabasePlan, primary: Block | undefin
     logs: plan.logs,
     insights: plan.insights,
     ...parameterInputs(plan),
-    secret_copies: secretCopies(takeSecret(database, `master${firstShard(plan)}`)),
+    secret_copies: plan.follows ? undefined : secretCopies(root, plan),
     ...alarmInputs(database, plan),
+    ...(isAurora(plan) ? { acu: plan.acu && record({ ...plan.acu }) } : instanceInputs(root, region, plan)),
+  });
+  addAddresses(root, plan);
+}
+
+function instanceInputs(root: Root, region: RegionPlan, plan: DatabasePlan): Fields {
+  return {
+    storage_gib: plan.storage,
+    max_storage_gib: plan.maxStorage,
+    standby: unlessSmall(plan.multiAz),
+    follows: plan.follows && root.module(plan.follows.key, 'primaries'),
+    promoted: plan.follows ? takesOver(region) : undefined,
   };
 }
 
@@ -96,23 +73,57 @@ export function parameterInputs({ parameters }: Pick<DatabasePlan, 'parameters'>
   return { parameters: applied(false), boot_parameters: applied(true) };
 }
 
-export function secretCopies(secret: Block | undefined): Expression {
-  return mapOf(blocksAt(secret, 'replica').map((each) => [plain(at(each, 'region')), at(each, 'kms_key_id')]));
+/** The regions whose programs read the secrets of a database. */
+function secretCopies(root: Root, { replicatesTo, calledFrom }: DatabasePlan): Expression {
+  return distantKeys(root, [...replicatesTo, ...calledFrom]);
 }
 
 function alarmInputs(database: Call, { storage, replicas }: DatabasePlan): Fields {
-  const memory = database.region.alarms.find(
-    ({ watches, reading }) => watches === database.id && reading.is === 'metric' && reading.name === 'FreeableMemory',
+  const { region, id } = database;
+  const memory = region.alarms.find(
+    ({ watches, reading }) => watches === id && reading.is === 'metric' && reading.name === 'FreeableMemory',
   );
-  const lowMemory = memory && at(database.calls.blocks.get(`aws_cloudwatch_metric_alarm.${memory.key}`), 'threshold');
+  const lowMemory = memory && thresholdOf(region, memory);
   const computed = { 'var.low_memory_bytes': lowMemory, 'local.low_storage_bytes': Number(((storage * 2 ** 30) / 10).toPrecision(6)) };
   const defaults = usedAlarms(database, { read_replicas: replicas > 0 }, computed);
-  return { low_memory_bytes: lowMemory, alarms: takeAlarms(database, 'AWS/RDS', defaults) };
+  return { low_memory_bytes: lowMemory, alarms: alarmsInput(database, 'AWS/RDS', defaults) };
 }
 
-/** Takes the blocks of a generated password, and returns its secret. */
-export function takeSecret(of: Call, label: string): Block | undefined {
-  for (const type of ['random_password', 'secret_version']) of.take(`ephemeral.aws_secretsmanager_${type}.${of.id}`, '');
-  of.take(`aws_secretsmanager_secret_version.${of.id}`, label);
-  return of.take(`aws_secretsmanager_secret.${of.id}`, label, { arn: 'secret_arn', '*': 'secrets' });
+function addAddresses(root: Root, plan: DatabasePlan): void {
+  const { key, component } = plan.origin;
+  const shards = shardsOf(root, plan);
+  // Only the endpoint of an instance includes its port.
+  const address = (endpoint: Expression): Expression => (isAurora(plan) ? template(endpoint, `:${plan.port}`) : endpoint);
+  root.optionalOutput(
+    `${key}_addresses`,
+    `${isSharded(plan) ? 'Addresses of the shards' : 'Address'} of ${component} inside the network.`,
+    isSharded(plan)
+      ? forEach(['shard', 'instance'], shards, address(ref('instance.endpoint')), ref('shard'))
+      : [address(access(shards, 'endpoint'))],
+  );
+}
+
+/** The secret of each program in a database, and the stack that creates their users. */
+function callDatabaseUsers(root: Root, region: RegionPlan, plan: DatabasePlan): void {
+  const { origin, users } = plan;
+  const client = CLIENTS[plan.engine];
+  if (!users || !client) return;
+  const { key } = origin;
+  const stack = new Call(root, 'database_users', region, origin, USERS);
+  const masters = shardOrder(plan.shards.length, plan.sortedAsText).map((shard) => secretArn(root, key, shard));
+  stack.name('stack', `${key}_users`, 128);
+  stack.pass({
+    users,
+    template: call('file', template(ref('path.module'), `/${USERS_TEMPLATE}`)),
+    image: client.image,
+    client: client.command,
+    hosts: primaryHosts(root, plan),
+    master_secrets: isSharded(plan) ? call('join', ',', masters) : secretArn(root, key),
+    port: plan.port,
+    database_name: plan.databaseName,
+    security_group_id: groupId(root, region, key),
+    secret_copies: secretCopies(root, plan),
+    // The address of a cluster is known before it has an instance.
+    after: isAurora(plan) ? [root.module(key, 'facts.writers')] : undefined,
+  });
 }
