@@ -7,7 +7,7 @@ import type { Facts } from './facts.js';
 import { builtDifferences } from './terraform/built-differences.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import { terraformFacts, type Resource } from './terraform/facts.js';
-import { policyFindings } from './terraform/policy.js';
+import { POLICIES, policyFindings } from './terraform/policy.js';
 import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM, terraformRun } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
@@ -133,6 +133,11 @@ for (const design of ALL)
       });
     });
   });
+
+test('Terraform: each security rule applies to a resource of some design', async () => {
+  const types = new Set((await Promise.all(ALL.map(stateOf))).flat().map(({ type }) => type));
+  expect(POLICIES.map(({ on }) => on).filter((type) => !types.has(type))).toEqual([]);
+});
 
 describe('The CDK projects have valid types', () => {
   const typesOf = (some: readonly Design[]) => checkTypes(some.map(({ name, cdk, plan }) => writeProject(`types-${name}`, cdk, plan)));

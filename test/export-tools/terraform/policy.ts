@@ -1,9 +1,8 @@
 /** Security rules for the values of an applied state. Each names its public rule (Checkov). */
-import type { Resource } from './facts.js';
+import type { Loose, Resource } from './facts.js';
+import { MANAGED_POLICIES } from './managed-policy.js';
 
-type Loose = Record<string, any>;
-
-interface Policy {
+export interface Policy {
   readonly id: string;
   readonly on: string;
   readonly holds: (values: Loose, all: (type: string) => Loose[]) => boolean;
@@ -11,7 +10,7 @@ interface Policy {
 
 const behavioursOf = (cdn: Loose): Loose[] => [...cdn.default_cache_behavior, ...cdn.ordered_cache_behavior] as Loose[];
 
-const POLICIES: readonly Policy[] = [
+export const POLICIES: readonly Policy[] = [
   { id: 'CKV_AWS_16 databases are encrypted', on: 'aws_db_instance', holds: (db) => db.storage_encrypted === true },
   {
     id: 'clusters are encrypted and protected',
@@ -227,6 +226,7 @@ const POLICIES: readonly Policy[] = [
         [Action].flat().some((action: string) => action === '*' || /^\w+:\*$/.test(action)),
       ),
   },
+  ...MANAGED_POLICIES,
 ];
 
 /** The violations in a state, as `rule: address`. */
