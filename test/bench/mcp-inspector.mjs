@@ -27,7 +27,7 @@ const CALLS = {
   explain: [{ file: FILE }, 'web'],
   calibrate: [{ file: `${MEASURED}/measured.arch`, from: [`${MEASURED}/access.log`] }, 'comparisons'],
   compare: [{ before: { file: FILE }, after: { file: 'examples/failover.arch' } }, 'cost()'],
-  export: [{ file: FILE, target: 'terraform' }, 'compute.tf'],
+  export: [{ file: FILE, target: 'terraform' }, 'main.tf'],
   describe: [{ topic: 'cache' }, 'hit_ratio'],
 };
 

@@ -7,8 +7,7 @@ import { design } from '../features/export/design.js';
 
 const PAGE = readFileSync(new URL('../../docs/guides/first-apply.md', import.meta.url), 'utf8');
 const architecture = await design(tutorialSteps('guides/first-apply.md')[0]!.design);
-const decisions = { terraform: { layout: 'modules' } } as const;
-const { files, consequences = [] } = await exportDesign({ architecture }, { target: 'terraform', previous: null, decisions });
+const { files, consequences = [] } = await exportDesign({ architecture }, { target: 'terraform', previous: null });
 const textOf = (file: string): string => files.find(({ path }) => path === file)!.text.replace(/ +/g, ' ');
 
 test('the cost of an hour is that of the export', () => {

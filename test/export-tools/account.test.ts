@@ -1,14 +1,12 @@
 /** Exports with the inputs for an existing account. The exports test has the same design without them. */
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
-import { exportArchitecture, type Exported, type ExportFile } from '../../src/features/export/index.js';
-import { design, FLAT_LAYOUT } from '../features/export/design.js';
+import { exportArchitecture, type ExportFile } from '../../src/features/export/index.js';
+import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import { ACCOUNT } from './account-design.js';
 import { synthesise, writeProject, type Synthesis } from './cdk/check.js';
-import { changesIn } from './terraform/adoption.js';
-import { appliedFolder } from './terraform/applied-folder.js';
-import { checkTerraform, filledIn } from './terraform/check.js';
+import { checkTerraform } from './terraform/check.js';
 import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
@@ -74,27 +72,6 @@ if (has(TERRAFORM)) {
     test.each(wrongInputs)('names wrong inputs: %#', { tags: 'release' }, async (values, messages) => {
       const { stderr } = (await checkTerraform(filesWith(values), 'build')).plan;
       for (const message of messages) expect(stderr).toContain(message);
-    });
-
-    test('replaces nothing when an earlier folder with a renamed region gets the inputs', async () => {
-      const exported = async (region: string, kept: object | null): Promise<Exported> =>
-        exportArchitecture(
-          await design(
-            `region east "us-east-1" { zones: 2 } region ${region} "eu-west-1" { zones: 2 } app_server a { in: ${region} } file_storage f { in: east }`,
-          ),
-          'terraform',
-          kept && JSON.stringify({ version: 1, kept, files: [] }),
-          FLAT_LAYOUT,
-        );
-      const before = await exported('europe', { ...(await exported('west', null)).kept, networks: undefined });
-      const after = await exported('europe', { ...before.kept, networks: [] });
-      const folder = await appliedFolder(filledIn(before.files), after.files);
-      onTestFinished(() => folder.stop());
-      const planned = await folder.plan(after.files);
-      expect(planned.resource_changes).toContainEqual(
-        expect.objectContaining({ previous_address: 'aws_vpc.europe', address: 'aws_vpc.europe[0]' }),
-      );
-      expect(changesIn(planned)).toEqual([]);
     });
   });
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import { exportArchitecture } from '../../src/features/export/index.js';
-import { design, FLAT, FLAT_LAYOUT } from '../features/export/design.js';
+import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
@@ -53,12 +53,8 @@ test('the CDK', async () => {
 });
 
 if (has(TERRAFORM))
-  test.each([
-    ['the library', null, {}],
-    ['local modules', null, FLAT_LAYOUT],
-    ['no modules', FLAT, FLAT_LAYOUT],
-  ])('Terraform with %s', async (_, manifest, layout) => {
-    const { files } = exportArchitecture(architecture, 'terraform', manifest, layout);
+  test('Terraform', async () => {
+    const { files } = exportArchitecture(architecture, 'terraform');
     const own = [
       { path: 'local.zip', text: 'code' },
       { path: 'local.auto.tfvars', text: 'local_archive = "local.zip"\n' },

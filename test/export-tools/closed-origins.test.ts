@@ -1,9 +1,8 @@
 /** A CDN before a bucket and a load balancer, both with a standby. The secret, the bucket policies and the DNS records then span two regions. */
 import { describe, expect, test } from 'vitest';
-import { exportArchitecture } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
-import { checkTypes, synthesise, synthesisedDesign, writeProject } from './cdk/check.js';
+import { checkTypes, synthesise, synthesisedDesign } from './cdk/check.js';
 import { Exports } from './designs.js';
 import { differencesBetween } from './parity/compare.js';
 import { stacksOf } from './parity/deployments.js';
@@ -38,12 +37,8 @@ describe('The CDK', () => {
     expect((await synthesisedDesign(shop)).synthesis).toMatchObject({ error: null, said: '' });
   });
 
-  test('synthesises both layouts to the same templates, with valid types', { tags: 'release' }, async () => {
-    const { project, synthesis } = await synthesisedDesign(shop);
-    const { files } = exportArchitecture(shop.architecture, 'cdk', null, { cdk: { layout: 'flat' } });
-    const flat = writeProject('closed_origins_flat', files, shop.plan);
-    expect(await synthesise([flat])).toEqual([synthesis]);
-    expect((await checkTypes([project, flat])).stdout).toBe('');
+  test('has valid types', { tags: 'release' }, async () => {
+    expect((await checkTypes([(await synthesisedDesign(shop)).project])).stdout).toBe('');
   });
 
   test('leaves out the record of the failed region after a takeover', async () => {

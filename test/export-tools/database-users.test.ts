@@ -1,13 +1,12 @@
 /** The users that a deployment creates for programs: both tools deploy the same stack, and its script runs against PostgreSQL. */
 import { describe, expect, test } from 'vitest';
-import { exportArchitecture } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import type { Database } from './applications/definition.js';
 import { Network, POSTGRES_PROGRAMS } from './applications/network.js';
 import { Sandbox, SANDBOX } from './applications/sandbox.js';
 import { createUsers, startDatabase } from './applications/stores.js';
-import { checkTypes, synthesise, synthesisedDesign, writeProject } from './cdk/check.js';
+import { checkTypes, synthesisedDesign } from './cdk/check.js';
 import { Exports } from './designs.js';
 import { differencesBetween } from './parity/compare.js';
 import { stacksOf } from './parity/deployments.js';
@@ -45,12 +44,8 @@ describe('The exports', () => {
     expect((await synthesisedDesign(shop)).synthesis).toMatchObject({ error: null, said: '' });
   });
 
-  test('of the CDK synthesise to the same templates in both layouts, with valid types', { tags: 'release' }, async () => {
-    const { project, synthesis } = await synthesisedDesign(shop);
-    const { files } = exportArchitecture(shop.architecture, 'cdk', null, { cdk: { layout: 'flat' } });
-    const flat = writeProject('database_users_flat', files, shop.plan);
-    expect(await synthesise([flat])).toEqual([synthesis]);
-    expect((await checkTypes([project, flat])).stdout).toBe('');
+  test('of the CDK have valid types', { tags: 'release' }, async () => {
+    expect((await checkTypes([(await synthesisedDesign(shop)).project])).stdout).toBe('');
   });
 
   if (has(TERRAFORM))

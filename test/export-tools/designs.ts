@@ -114,8 +114,8 @@ export interface Design {
   readonly cdk: readonly ExportFile[];
 }
 
-/** The layout of a new design, with the variable that `filledIn` sets. The proofs of the examples have no settings. */
-const NEW_DESIGN = { terraform: { layout: 'modules', expose: ['tags'] } } as const;
+/** Exposes the variable that `filledIn` sets. The proofs of the examples have no settings. */
+const WITH_TAGS = { terraform: { expose: ['tags'] } } as const;
 
 /** A design with lazy exports, because many tests need only the architecture. */
 export class Exports implements Design {
@@ -140,7 +140,7 @@ export class Exports implements Design {
   }
 
   private filesFor(target: ExportTarget): readonly ExportFile[] {
-    const files = this.files.get(target) ?? exportArchitecture(this.architecture, target, null, NEW_DESIGN).files;
+    const files = this.files.get(target) ?? exportArchitecture(this.architecture, target, null, WITH_TAGS).files;
     this.files.set(target, files);
     return files;
   }

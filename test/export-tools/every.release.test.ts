@@ -14,7 +14,9 @@ describe('Every kind with every property', () => {
   test.each(sampled('values against the schema', laterTurns, 1))(
     'matches the provider schema with value %s of each property',
     async (turn) => {
-      const { files } = exportArchitecture(await design(everythingToExport(catalogue, turn), 'every.arch'), 'terraform');
+      const { files } = exportArchitecture(await design(everythingToExport(catalogue, turn), 'every.arch'), 'terraform', null, {
+        terraform: { expose: ['*'] },
+      });
       expect(await staticProblems(files, awsSchema())).toEqual([]);
       expect(builtProblems(files, awsSchema())).toEqual([]);
     },

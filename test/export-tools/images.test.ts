@@ -1,8 +1,8 @@
 // The variables and the mounts that existing images get from Terraform and the CDK.
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
-import { exportArchitecture, type Decisions } from '../../src/features/export/index.js';
-import { design, FLAT_LAYOUT } from '../features/export/design.js';
+import { exportArchitecture } from '../../src/features/export/index.js';
+import { design } from '../features/export/design.js';
 import { BLOG, RAILS } from '../features/export/programs/image-designs.js';
 import { has } from '../support/platform.js';
 import { isExhaustive } from '../support/sample.js';
@@ -31,47 +31,39 @@ function expectLogin(variables: Loose, secrets: Loose): void {
   expect(Object.keys({ ...variables, ...secrets }).filter((name) => name.startsWith('DB_'))).toEqual([]);
 }
 
-const LAYOUTS: ['short' | 'long' | 'flat', Decisions][] = [
-  ['short', { terraform: { layout: 'modules', expose: ['tags'] } }],
-  ['long', {}],
-  ['flat', FLAT_LAYOUT],
-];
-
 if (has(TERRAFORM))
-  describe('Terraform', () => {
-    test.each(LAYOUTS)('the %s layout connects the images', async (layout, decisions) => {
-      const { files } = exportArchitecture(architecture, 'terraform', null, decisions);
-      expect.soft(await checkFormat(new Map([[layout, files]]))).toMatchObject({ code: 0, stdout: '' });
-      const resources = await terraformResources(files);
-      const all = (type: string): Loose[] => resources.filter((each) => each.type === type).map(({ values }) => values);
-      const tasks = all('aws_ecs_task_definition').map((each): Loose => ({
-        ...each,
-        ...JSON.parse(each.container_definitions as string)[0],
-      }));
-      const [wordpress = {}, web = {}] = ['wordpress', 'web'].map((name) => tasks.find((each) => each.name === name));
+  test.each([[[]], [['*']]])('Terraform connects the images, with the exposed variables %j', async (expose: string[]) => {
+    const { files } = exportArchitecture(architecture, 'terraform', null, { terraform: { expose } });
+    expect.soft(await checkFormat(new Map([['images', files]]))).toMatchObject({ code: 0, stdout: '' });
+    const resources = await terraformResources(files);
+    const all = (type: string): Loose[] => resources.filter((each) => each.type === type).map(({ values }) => values);
+    const tasks = all('aws_ecs_task_definition').map((each): Loose => ({
+      ...each,
+      ...JSON.parse(each.container_definitions as string)[0],
+    }));
+    const [wordpress = {}, web = {}] = ['wordpress', 'web'].map((name) => tasks.find((each) => each.name === name));
 
-      expectLogin(byName(wordpress.environment, 'name', 'value'), byName(wordpress.secrets, 'name', 'valueFrom'));
-      expect(([...wordpress.linuxParameters.tmpfs, ...wordpress.mountPoints] as Loose[]).map((each) => each.containerPath)).toEqual(
-        WORDPRESS_PATHS,
-      );
-      expect(all('aws_efs_access_point').find(({ id }) => textOf(wordpress.volume).includes(`"${id}"`))).toMatchObject({
-        posix_user: [{ uid: 33, gid: 33 }],
-        root_directory: [{ creation_info: [{ owner_uid: 33, owner_gid: 33 }] }],
-      });
+    expectLogin(byName(wordpress.environment, 'name', 'value'), byName(wordpress.secrets, 'name', 'valueFrom'));
+    expect(([...wordpress.linuxParameters.tmpfs, ...wordpress.mountPoints] as Loose[]).map((each) => each.containerPath)).toEqual(
+      WORDPRESS_PATHS,
+    );
+    expect(all('aws_efs_access_point').find(({ id }) => textOf(wordpress.volume).includes(`"${id}"`))).toMatchObject({
+      posix_user: [{ uid: 33, gid: 33 }],
+      root_directory: [{ creation_info: [{ owner_uid: 33, owner_gid: 33 }] }],
+    });
 
-      const { arn } = all('aws_secretsmanager_secret').find(({ description }) => description === 'REDIS_URL of web')!;
-      expect(byName(web.secrets, 'name', 'valueFrom').REDIS_URL).toBe(arn);
-      expect(all('aws_iam_role_policy').filter((each) => textOf(each).includes(`${arn}\\"`))).toHaveLength(1);
-      expect(byName(web.environment, 'name', 'value')).toMatchObject({
-        REDIS_PORT: '6379',
-        JDBC_URL: expect.stringMatching(/^jdbc:postgresql:\/\/.+:5432\/\$\(PORT\)\$\{HOME\}$/),
-      });
-      // The passwords of the provider start with this text.
-      expect(textOf(tasks)).not.toContain('correcthorse');
-      expect(all('aws_lambda_function')[0]).toMatchObject({
-        file_system_config: [{ local_mount_path: '/mnt/work' }],
-        environment: [{ variables: { PGHOST: expect.any(String), S3_BUCKET: expect.any(String) } }],
-      });
+    const { arn } = all('aws_secretsmanager_secret').find(({ description }) => description === 'REDIS_URL of web')!;
+    expect(byName(web.secrets, 'name', 'valueFrom').REDIS_URL).toBe(arn);
+    expect(all('aws_iam_role_policy').filter((each) => textOf(each).includes(`${arn}\\"`))).toHaveLength(1);
+    expect(byName(web.environment, 'name', 'value')).toMatchObject({
+      REDIS_PORT: '6379',
+      JDBC_URL: expect.stringMatching(/^jdbc:postgresql:\/\/.+:5432\/\$\(PORT\)\$\{HOME\}$/),
+    });
+    // The passwords of the provider start with this text.
+    expect(textOf(tasks)).not.toContain('correcthorse');
+    expect(all('aws_lambda_function')[0]).toMatchObject({
+      file_system_config: [{ local_mount_path: '/mnt/work' }],
+      environment: [{ variables: { PGHOST: expect.any(String), S3_BUCKET: expect.any(String) } }],
     });
   });
 

@@ -1,16 +1,14 @@
-/** The modules are planned against the state of the flat layout, and against those of earlier designs. */
+/** The modules are planned against the states of earlier designs. */
 import { expect, onTestFinished, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
 import type { TerraformSettings } from '../../src/model/terraform-settings.js';
 import { design } from '../features/export/design.js';
-import { manifestOf } from '../features/export/targets/terraform/layout.js';
 import { has } from '../support/platform.js';
-import { designs } from './designs.js';
-import { isExhaustive, sampled } from '../support/sample.js';
-import { changesIn, differencesOfModules, withExampleValues } from './terraform/adoption.js';
+import { changesIn } from './terraform/adoption.js';
 import { appliedFolder, type AppliedFolder } from './terraform/applied-folder.js';
-import { checkFormat, checkTerraform } from './terraform/check.js';
+import { checkTerraform, filledIn } from './terraform/check.js';
 import { TERRAFORM } from './terraform/run.js';
+import { manifestOf } from '../features/export/manifest.js';
 
 const BEFORE = `
   users visitors { rate: 10/s }
@@ -63,39 +61,14 @@ async function exported(text: string, last?: Exported, terraform: TerraformSetti
 
 /** Applies an export with its example values, for the running test. */
 async function applied(first: Exported, last: Exported, runsTerraform?: boolean): Promise<AppliedFolder> {
-  const folder = await appliedFolder(withExampleValues(first.files), last.files, runsTerraform);
+  const folder = await appliedFolder(filledIn(first.files), last.files, runsTerraform);
   onTestFinished(() => folder.stop());
   return folder;
 }
 
 if (has(TERRAFORM)) {
-  // Together they have every role. test/bench/terraform-modules/compare.ts takes all designs.
-  const all = (await designs()).filter(({ name }) =>
-    ['shop', 'traffic', 'events', 'stores', 'messages', 'aurora', 'closed'].includes(name),
-  );
-
-  test('the root and the modules are formatted', { tags: 'release' }, async () => {
-    const modular = all.map(
-      ({ name, architecture }) =>
-        [name, exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'modules' } }).files] as const,
-    );
-    expect(await checkFormat(new Map(modular))).toMatchObject({ code: 0, stdout: '' });
-  });
-
-  test.each(all)('the evaluated modules of $name change no resource of the flat layout', async ({ architecture }) => {
-    expect(await differencesOfModules(architecture, ['new'], false)).toEqual([]);
-  });
-
-  test.each(sampled('adopted modules', all, 1, ({ name }) => name))(
-    'the modules of $name change no resource of the flat layout',
-    { tags: 'release' },
-    async ({ architecture }) => {
-      expect(await differencesOfModules(architecture, ['new'])).toEqual([]);
-    },
-  );
-
   test('other engines and a removed topic keep the stores, and the secret and security group of a database', async () => {
-    const engines = await exported(ENGINES, undefined, { layout: 'modules' });
+    const engines = await exported(ENGINES);
     const others = await exported(OTHER_ENGINES.replace('events', 'log'), await exported(OTHER_ENGINES, engines));
     const folder = await applied(engines, others);
     const changes = changesIn(await folder.plan(others.files));
@@ -110,14 +83,14 @@ if (has(TERRAFORM)) {
   });
 
   test('stores that get `existing: on` leave the state, and the plan deletes nothing that they need', async () => {
-    const built = await exported(storesWith(''), undefined, { layout: 'modules' });
+    const built = await exported(storesWith(''));
     const released = await exported(storesWith('existing: on'), built);
     expect(released.losses).toEqual([]);
     const folder = await applied(built, released);
     const kept = folder
       .addresses()
       .filter((address) => !/^module\.(?:shared|network|cluster|database_group|api)\b|^aws_elasticache_subnet_group/.test(address));
-    const changes = changesIn(await folder.plan(withExampleValues(released.files)));
+    const changes = changesIn(await folder.plan(filledIn(released.files)));
     // A program reaches an existing table through the NAT gateway.
     expect(changes.filter((each) => /^\S*delete/.test(each) && !each.includes(' module.api.'))).toEqual([
       'delete module.network[0].aws_vpc_endpoint.gateway["dynamodb"]',
@@ -125,35 +98,17 @@ if (has(TERRAFORM)) {
     expect(changes.filter((each) => each.startsWith('forget')).sort()).toEqual(kept.map((address) => `forget ${address}`).sort());
   });
 
-  test('exports into empty folders keep the resources of a flat state', async () => {
-    // A pipeline keeps only its state. With two services, the flat layout has a local module.
-    const [fixed = '', scaled = ''] = [BEFORE, BEFORE.replace('replicas: 2', SCALING)].map(
-      (text) => `${text}\napp_server admin { replicas: 2 }`,
-    );
-    const [flat, same, edited] = [await exported(fixed, undefined, { layout: 'flat' }), await exported(fixed), await exported(scaled)];
-    const renamed = await exported(scaled.replaceAll('api', 'backend'), await exported(scaled, same));
-    const emptied = flat.files.filter(({ path }) => path.endsWith('.tf')).map(({ path }) => ({ path, text: '' }));
-    const folder = await applied(flat, edited);
-    expect(changesIn(await folder.plan([...emptied, ...same.files]))).toEqual([]);
-    await folder.apply();
-    for (const { files } of [edited, renamed])
-      expect(changesIn(await folder.plan(files)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
-  });
-
   test('a folder with modules passes its own tests', { tags: 'release' }, async () => {
-    const { files } = await exported(BEFORE, undefined, { layout: 'modules', expose: ['tags'] });
+    const { files } = await exported(BEFORE, undefined, { expose: ['tags'] });
     expect((await checkTerraform(files)).test.stdout).toContain('1 passed');
   });
 
-  // The flat folder gets every sort of move, so Terraform plans it in CI too.
-  test.each([
-    ['modules', isExhaustive],
-    ['flat', true],
-  ] as const)('edits and renames keep the resources of a folder that started as %s', async (layout, runsTerraform) => {
-    const first = await exported(BEFORE, undefined, { layout });
-    const edited = await exported(EDITED, await exported(BEFORE, first, { layout: 'modules' }));
+  // This folder gets moves of calls and within calls, so Terraform plans it in CI too.
+  test('edits and renames keep the resources', async () => {
+    const first = await exported(BEFORE);
+    const edited = await exported(EDITED, first);
     const last = await exported(EDITED.replaceAll('jobs', 'tasks').replaceAll('api', 'backend'), edited);
-    const folder = await applied(first, last, runsTerraform);
+    const folder = await applied(first, last, true);
     const changes = changesIn(await folder.plan(last.files));
     // The alarms of a database get the number of their shard.
     expect(changes.filter((each) => /^\S*(?:delete|forget)/.test(each) && !each.includes('alarm')).sort()).toEqual([

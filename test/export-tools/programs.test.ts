@@ -29,13 +29,9 @@ const SETTINGS: Readonly<Record<string, Settings>> = {
   mailer: { env: { SENDER: 'test' }, secrets: { SMTP_KEY: ARN }, releaseParameter: '/releases/mailer' },
 };
 
-/** The manifest of a folder of version 0.2, whose containers have another layout. */
-const EARLIER = JSON.stringify({
-  files: [{ path: 'compute.tf', sha256: '' }],
-  kept: { project: 'programs', home: 'home', components: [], extras: [] },
-});
+const EXPOSED = Object.keys(SETTINGS).flatMap((key) => [`${key}_env`, `${key}_secrets`, `${key}_release_parameter`]);
 
-function filesWith(programs: typeof SETTINGS, previous: string | null = null): ExportFile[] {
+function filesWith(programs: typeof SETTINGS): ExportFile[] {
   const values = Object.entries(programs).flatMap(([key, { env, secrets, releaseParameter }]) => [
     [`${key}_env`, env],
     [`${key}_secrets`, secrets],
@@ -45,7 +41,7 @@ function filesWith(programs: typeof SETTINGS, previous: string | null = null): E
     path: 'programs.auto.tfvars.json',
     text: JSON.stringify({ ...Object.fromEntries(values), lines_endpoint: LOKI, spans_endpoint: TEMPO }),
   };
-  return [...exportArchitecture(architecture, 'terraform', previous).files, file];
+  return [...exportArchitecture(architecture, 'terraform', null, { terraform: { expose: EXPOSED } }).files, file];
 }
 
 async function synthesised(programs: typeof SETTINGS): Promise<Synthesis> {
@@ -118,17 +114,11 @@ const TOOLS = [
           released: /^aws_ssm_parameter/,
           deploy: async () => inTerraform(await terraformResources(filesWith(SETTINGS))),
         },
-        {
-          name: 'Terraform in an earlier folder',
-          released: /^aws_ssm_parameter/,
-          deploy: async () => inTerraform(await terraformResources(filesWith(SETTINGS, EARLIER))),
-        },
       ]
     : []),
 ];
 
-describe.each(TOOLS)('With $name', ({ name: tool, deploy, released }) => {
-  const isEarlier = tool.includes('earlier');
+describe.each(TOOLS)('With $name', ({ deploy, released }) => {
   let deployed: Deployed;
   beforeAll(async () => {
     deployed = await deploy();
@@ -149,8 +139,8 @@ describe.each(TOOLS)('With $name', ({ name: tool, deploy, released }) => {
     expect(secrets.ORDERS_USER).toContain(':username::');
     expect(secrets.PROFILES_PASSWORD).toContain(':password::');
     expect(secrets.SESSIONS_PASSWORD).toMatch(/sessions|secretsmanager/i);
-    expect(secrets.SESSIONS_AUTH_TOKEN).toBe(isEarlier ? secrets.SESSIONS_PASSWORD : undefined);
-    expect(['ORDERS_HOSTS', 'ORDERS_TLS'].filter((name) => name in variables)).toHaveLength(isEarlier ? 2 : 0);
+    expect(secrets).not.toHaveProperty('SESSIONS_AUTH_TOKEN');
+    expect(['ORDERS_HOSTS', 'ORDERS_TLS'].filter((name) => name in variables)).toEqual([]);
   });
 
   test('inputs add variables and secrets, and override those of the design', () => {
@@ -182,10 +172,8 @@ describe.each(TOOLS)('With $name', ({ name: tool, deploy, released }) => {
 });
 
 if (has(TERRAFORM))
-  test('The layout of an earlier folder is formatted', async () => {
-    const { files } = exportArchitecture(architecture, 'terraform', EARLIER);
-    expect(files.find(({ path }) => path === 'compute.tf')?.text).toContain('for container in');
-    expect(await checkFormat(new Map([['earlier', files]]))).toMatchObject({ code: 0, stdout: '' });
+  test('A root with the inputs of its programs is formatted', async () => {
+    expect(await checkFormat(new Map([['programs', filesWith(SETTINGS)]]))).toMatchObject({ code: 0, stdout: '' });
   });
 
 const clash = { ...SETTINGS, web: { ...SETTINGS.web!, env: { ORDERS_PASSWORD: 'x' } } };

@@ -25,7 +25,7 @@ const commandsIn = (text: string): string[] => [...(text.match(/aws (?:ecs|lambd
 
 if (has(TERRAFORM))
   test('Terraform plans the runs', async () => {
-    const { files } = draftOf(architecture, 'terraform', null, { terraform: { layout: 'modules', expose: ['tags'] } }).exported;
+    const { files } = draftOf(architecture, 'terraform', null, { terraform: { expose: ['tags'] } }).exported;
     const resources = await terraformResources(files);
     expect(JSON.stringify(resources)).toContain(OVERRIDES);
     expect(resources.filter(({ type }) => type === 'aws_scheduler_schedule')).toHaveLength(1);

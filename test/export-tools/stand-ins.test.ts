@@ -28,7 +28,7 @@ if (has(TERRAFORM))
   test('Terraform runs the images that its script pushes', async () => {
     const { files } = draftOf(architecture, 'terraform', null, {
       standIns: true,
-      terraform: { layout: 'modules', expose: ['tags'] },
+      terraform: { expose: ['tags'] },
     }).exported;
     expect(files.find((file) => file.path === 'terraform.tfvars.example')!.text).not.toContain('=');
     const resources = await terraformResources(files);

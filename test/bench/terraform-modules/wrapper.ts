@@ -22,10 +22,7 @@ try {
   cpSync(here('network'), at('platform/network'), { recursive: true });
   writeFileSync(at('platform/network/variables.tf'), MODULES.network.variables);
   symlinkSync(vpc, at('platform/vpc'));
-  writeFileSync(
-    at('.archrc.json'),
-    JSON.stringify({ terraform: { layout: 'modules', modules: { network: { source: '../platform/network' } } } }),
-  );
+  writeFileSync(at('.archrc.json'), JSON.stringify({ terraform: { modules: { network: { source: '../platform/network' } } } }));
   run(process.execPath, here('../../../dist/cli.js'), 'export', 'terraform', 'first.arch', '-o', 'infra', '--no-simulate');
   assert.ok(!existsSync(at('infra/modules/network')), 'The replaced module was written');
 

@@ -1,9 +1,6 @@
-/** Compares the modules with the flat layout: they are planned against the state of that layout. */
+/** Lists the changes of a plan, without those that have no effect. */
 import { isDeepStrictEqual } from 'node:util';
-import { exportArchitecture, type ExportFile } from '../../../src/features/export/index.js';
-import type { Architecture } from '../../../src/model/index.js';
-import { manifestOf } from '../../features/export/targets/terraform/layout.js';
-import { appliedFolder } from './applied-folder.js';
+import { type ExportFile } from '../../../src/features/export/index.js';
 import { filledIn } from './check.js';
 import type { TerraformPlan } from './evaluated-plan.js';
 
@@ -49,34 +46,4 @@ function permissionsIn(policy: string): string[] {
 
 export function withExampleValues(files: readonly ExportFile[]): ExportFile[] {
   return filledIn(files).map((file) => (file.path === 'chosen.auto.tfvars' ? { ...file, text: file.text.replace(/^tags.*/m, '') } : file));
-}
-
-/** The flat files, and those that are written over them. */
-function layoutsOf(architecture: Architecture): Record<'flat' | 'adopted' | 'new', readonly ExportFile[]> {
-  const flat = exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'flat' } });
-  const [adopted, fresh] = [manifestOf(flat), null].map(
-    (previous) => exportArchitecture(architecture, 'terraform', previous, { terraform: { layout: 'modules' } }).files,
-  );
-  const moves = adopted!.map(({ path, text }) => ({
-    path,
-    text: path.startsWith('moved') ? text.replace(/(module\.network[\w-]*)\[0\]/g, '$1') : '',
-  }));
-  return { flat: flat.files, adopted: adopted!, new: [...moves, ...fresh!] };
-}
-
-/** The changes of a folder that adopts the modules, and those of the shorter root of a new folder with the same moves. */
-export async function differencesOfModules(
-  architecture: Architecture,
-  forms: readonly ('adopted' | 'new')[] = ['adopted', 'new'],
-  runsTerraform = true,
-): Promise<string[]> {
-  const layouts = layoutsOf(architecture);
-  const folder = await appliedFolder(withExampleValues(layouts.flat), layouts.adopted, runsTerraform);
-  try {
-    const changes: string[] = [];
-    for (const form of forms) changes.push(...changesIn(await folder.plan(layouts[form])));
-    return changes;
-  } finally {
-    await folder.stop();
-  }
 }

@@ -2,7 +2,7 @@
 import type { ExportFile } from '../../../src/features/export/index.js';
 import { isUnknown } from '../../../src/features/import/aws/references.js';
 import { built } from '../../features/export/built/index.js';
-import { ALERT_EMAIL } from './check.js';
+import { ALERT_EMAIL, declares } from './check.js';
 import type { Resource } from './facts.js';
 
 /** The resources that only one side has, and the known arguments with another value. */
@@ -10,7 +10,9 @@ export function builtDifferences(files: readonly ExportFile[], state: readonly R
   // The provider chooses the keys of the records that validate a certificate.
   const isCompared = ({ address }: { address: string }): boolean => !/^aws_route53_record\.\w+_certificate\[/.test(address);
   const applied = new Map(state.filter(isCompared).map(({ address, values }) => [address, values]));
-  const evaluated = built({ files }, { alert_email: ALERT_EMAIL }).resources().filter(isCompared);
+  const evaluated = built({ files }, declares(files, 'alert_email') ? { alert_email: ALERT_EMAIL } : {})
+    .resources()
+    .filter(isCompared);
   const addresses = new Set(evaluated.map(({ address }) => address));
   return [
     ...[...applied.keys()].filter((address) => !addresses.has(address)).map((address) => `${address} is not evaluated`),

@@ -27,10 +27,18 @@ export interface TerraformResult {
 /** The email address for alarms in these tests. */
 export const ALERT_EMAIL = 'alarms@example.com';
 
+/** Values for the optional variables. Terraform warns of a value for a variable that the root does not declare. */
+const CHOSEN = { alert_email: `"${ALERT_EMAIL}"`, tags: '{ Team = "platform" }' };
+
+export function declares(files: readonly ExportFile[], variable: string): boolean {
+  return files.some(({ path, text }) => path === 'variables.tf' && text.includes(`variable "${variable}"`));
+}
+
 /** The files with values: those of the example file, and the other options. */
 export function filledIn(files: readonly ExportFile[]): ExportFile[] {
-  const mailed = files.some(({ path, text }) => path === 'variables.tf' && text.includes('"alert_email"'));
-  const chosen = [...(mailed ? [`alert_email = "${ALERT_EMAIL}"\n`] : []), 'tags = { Team = "platform" }\n'].join('\n');
+  const chosen = Object.entries(CHOSEN)
+    .flatMap(([name, value]) => (declares(files, name) ? `${name} = ${value}\n` : []))
+    .join('\n');
   return [
     ...files,
     ...files.filter(({ path }) => path === 'terraform.tfvars.example').map(({ text }) => ({ path: 'terraform.tfvars', text })),

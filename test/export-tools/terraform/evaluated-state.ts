@@ -23,7 +23,7 @@ export interface EvaluatedState {
 /** Equal arguments give equal data, so that two states can be compared. */
 const dataOf = memoise((_: Block, type: string, configured: Values) => JSON.stringify([type, configured]), observed, Infinity);
 
-/** A resource keeps the computed attributes that `earlier` has for its address. */
+/** A resource keeps the computed attributes that `earlier` has for its address. Throws for a value of an undeclared variable. */
 export function evaluatedState(files: readonly ExportFile[], earlier: ReadonlyMap<string, Values> = new Map()): EvaluatedState {
   const resourceOf = memoise(
     ({ address }: Instance) => address,
@@ -31,6 +31,7 @@ export function evaluatedState(files: readonly ExportFile[], earlier: ReadonlyMa
     Infinity,
   );
   const root = new ModuleInstance(files.map(withoutFormatG), inputsIn(files), (instance, name) => resourceOf(instance).values[name]);
+  root.checkInputs(files.filter(hasValues).flatMap(namesIn));
   const resources = root.resources().map((instance) => resourceOf(instance));
   return { resources: resources.sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1)), output: (name) => root.output(name) };
 }
@@ -62,8 +63,14 @@ function orderOf({ address, type }: Resource): string {
   return address.replace(new RegExp(`(?:^|\\.)${type}\\.`), ` ${type} `);
 }
 
+const hasValues = ({ path }: ExportFile): boolean => /^[^/]+\.tfvars(?:\.json)?$/.test(path);
+
+function namesIn(file: ExportFile): string[] {
+  return file.path.endsWith('.json') ? Object.keys(JSON.parse(file.text) as Values) : [...parsed(file).attributes.keys()];
+}
+
 function inputsIn(files: readonly ExportFile[]): Inputs {
-  const given = files.filter(({ path }) => /^[^/]+\.tfvars(?:\.json)?$/.test(path));
+  const given = files.filter(hasValues);
   // Each `.auto.tfvars` file overrides terraform.tfvars.
   given.sort((a, b) => Number(a.path === 'terraform.tfvars') - Number(b.path === 'terraform.tfvars'));
   return ({ labels: [name = ''] }, scope) =>

@@ -5,12 +5,6 @@ import { exampleText } from '../../support/examples.js';
 
 const services = createArchServices({ library: LIBRARY });
 
-/** The setting for the flat layout. Only a test of that layout or of an earlier folder uses it. */
-export const FLAT_LAYOUT = { terraform: { layout: 'flat' } } as const;
-
-/** The manifest of an earlier flat folder, without local modules. */
-export const FLAT = '{"files":[{"path":"compute.tf","sha256":""}]}';
-
 /** Parses a design. Throws if the text has an error, so that no test passes with part of a design. */
 export async function design(text: string, name = 'design.arch'): Promise<Architecture> {
   const { architecture, findings } = await loadArchitecture(services, { uri: `file:///designs/${name}`, text });

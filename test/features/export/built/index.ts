@@ -25,7 +25,10 @@ export interface Built {
   text(of?: Selection): string;
 }
 
-/** A variable without a value in `variables` has its default. Without one, a string stays a reference, and any other has its example. */
+/**
+ * A variable without a value in `variables` has its default. Without one, a string stays a reference, and any other has its example.
+ * Throws for a value of a variable that the root does not declare: an optional one needs `terraform.expose`.
+ */
 export function built({ files }: { readonly files: readonly ExportFile[] }, variables: Values = {}): Built {
   const examples = files.find(({ path }) => path === 'terraform.tfvars.example');
   const inputs: Inputs = ({ labels: [name = ''], attributes }, scope) => {
@@ -34,7 +37,9 @@ export function built({ files }: { readonly files: readonly ExportFile[] }, vari
     const isOpen = dotted(attributes.get('type')) === 'string' && !name.endsWith('_domain');
     return isOpen || !examples ? reference(`var.${name}`) : evaluate(parsed(examples).attributes.get(name), scope);
   };
-  const all = new ModuleInstance(files, inputs, plannedAttribute).resources();
+  const root = new ModuleInstance(files, inputs, plannedAttribute);
+  root.checkInputs(Object.keys(variables));
+  const all = root.resources();
   const selected = (of: Selection = /./): Instance[] => all.filter(({ address }) => isSelected(address, of));
   return {
     resources: () =>

@@ -35,7 +35,8 @@ export const parsed = memoise(
   300,
 );
 
-const CALL_SETTINGS = ['source', 'version', 'count', 'for_each', 'providers', 'depends_on'];
+/** The arguments of a `module` block that are not inputs. */
+export const CALL_SETTINGS = ['source', 'version', 'count', 'for_each', 'providers', 'depends_on'];
 
 export class ModuleInstance {
   private readonly scope: Scope;
@@ -74,6 +75,12 @@ export class ModuleInstance {
       if (block.type === 'resource') return this.instances(address, block);
       return block.type === 'module' ? this.instances(address, block).flatMap((call) => this.moduleOf(call).resources()) : [];
     });
+  }
+
+  /** Throws unless the module declares a variable for each name. */
+  checkInputs(names: readonly string[]): void {
+    const unknown = names.find((name) => !this.blocks.has(`var.${name}`));
+    if (unknown !== undefined) throw new Error(`${this.prefix.slice(0, -1) || 'the root'} has no input ${unknown}`);
   }
 
   output(name: string): unknown {
@@ -133,8 +140,7 @@ export class ModuleInstance {
     const folder = posix.join(this.folder, String(evaluate(attributes.get('source'), scope)));
     const inputs: Inputs = ({ labels }) => evaluate(attributes.get(labels[0]!), scope);
     const module = new ModuleInstance(this.files, inputs, this.attributes, folder, `${address}.`, this.members);
-    for (const name of attributes.keys())
-      if (!CALL_SETTINGS.includes(name) && !module.blocks.has(`var.${name}`)) throw new Error(`${address} has no input ${name}`);
+    module.checkInputs([...attributes.keys()].filter((name) => !CALL_SETTINGS.includes(name)));
     this.called.set(address, module);
     return module;
   }

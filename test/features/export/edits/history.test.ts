@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type Decisions, type Exported } from '../../../../src/features/export/index.js';
 import { design } from '../design.js';
-import { manifestOf, TOOLS } from './rounds.js';
+import { TOOLS } from './rounds.js';
+import { manifestOf } from '../manifest.js';
 
 type Step = string | readonly [text: string, decisions: Decisions];
 

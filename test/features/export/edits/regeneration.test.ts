@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { memoise } from '../../../../src/base/index.js';
 import { exportArchitecture, MANIFEST, reconcile, type Exported } from '../../../../src/features/export/index.js';
 import { built } from '../built/index.js';
-import { design, FLAT_LAYOUT } from '../design.js';
+import { design } from '../design.js';
 
 interface Design {
   readonly regions?: string;
@@ -31,16 +31,12 @@ function stores({ regions = 'region east "us-east-1" { zones: 2 }', names = {}, 
 const EXPORTED = ['terraform', 'cdk'] as const;
 type Target = (typeof EXPORTED)[number];
 
-/** Several exports into the same folder, one after the other. `flat` is Terraform in the flat layout, which has its own moves. */
+/** Several exports into the same folder, one after the other. */
 const regenerated = memoise((...all: Parameters<typeof exportedLast>) => JSON.stringify(all), exportedLast, 50);
 
-async function exportedLast(target: Target | 'flat', ...texts: string[]): Promise<Exported & { manifest: string }> {
+async function exportedLast(target: Target, ...texts: string[]): Promise<Exported & { manifest: string }> {
   const previous: string | null = texts.length > 1 ? (await regenerated(target, ...texts.slice(0, -1))).manifest : null;
-  const architecture = await design(texts.at(-1)!);
-  const last =
-    target === 'flat'
-      ? exportArchitecture(architecture, 'terraform', previous, FLAT_LAYOUT)
-      : exportArchitecture(architecture, target, previous);
+  const last = exportArchitecture(await design(texts.at(-1)!), target, previous);
   return { ...last, manifest: reconcile(last.files, previous, new Map(), { kept: last.kept }).manifest.text };
 }
 
@@ -52,8 +48,11 @@ const names = (exported: Exported): string[] =>
   built(exported)
     .text()
     .match(/^ {2}(?:name|name_prefix|bucket_prefix|identifier|replication_group_id|cidr_block) += .*$/gm) ?? [];
+/** The moves of components. The network has one in each folder. */
 const moves = (exported: Exported): string[] =>
-  [...textOf(exported, 'moved.tf').matchAll(/from = (\S+)\n {2}to {3}= (\S+)/g)].map(([, from, to]) => `${from} -> ${to}`);
+  [...textOf(exported, 'moved.tf').matchAll(/from = (?!module\.network\n)(\S+)\n {2}to {3}= (\S+)/g)].map(
+    ([, from, to]) => `${from} -> ${to}`,
+  );
 
 test.each(EXPORTED)('A renamed architecture keeps its names on AWS, with a note: %s', async (target) => {
   const named = (name: string): string => `architecture ${name}\n${stores()}`;
@@ -129,34 +128,28 @@ describe('A renamed component', () => {
   const before = stores();
   const after = stores({ names: NAMES });
 
-  /** The address that moves a database, in each layout. */
-  const LAYOUTS = [
-    ['terraform', (name: string): string => `module.${name}`],
-    ['flat', (name: string): string => `aws_db_instance.${name}_primary`],
-  ] as const;
-
-  test.each(LAYOUTS)('has `moved` blocks for all its resources, and keeps its names on AWS: %s', async (layout, database) => {
-    const old = await regenerated(layout, before);
-    const now = await regenerated(layout, before, after);
+  test('has `moved` blocks for all its resources, and keeps its names on AWS', async () => {
+    const old = await regenerated('terraform', before);
+    const now = await regenerated('terraform', before, after);
     expect(names(now)).toEqual(names(old));
     const moved = new Map(moves(now).map((move) => move.split(' -> ') as [string, string]));
     expect(addresses(old).map((address) => address.replace(/^\w+\.[\w-]+/, (start) => moved.get(start) ?? start))).toEqual(addresses(now));
-    expect(moved.get(database('orders'))).toBe(database('purchases'));
-    expect(textOf(now, 'README.md')).toContain(database('purchases'));
+    expect(moved.get('module.orders')).toBe('module.purchases');
+    expect(textOf(now, 'README.md')).toContain('module.purchases');
     expect(now.notes.join('\n')).toContain(
       'purchases: It was `orders` in the last export and keeps its names on AWS, so that its resources are not replaced',
     );
   });
 
-  test.each(LAYOUTS)('keeps its earlier `moved` blocks, as a chain of all its names: %s', async (layout, database) => {
+  test('keeps its earlier `moved` blocks, as a chain of all its names', async () => {
     const third = stores({ names: { ...NAMES, orders: 'sales' } });
-    expect(moves(await regenerated(layout, before, after, after))).toEqual(moves(await regenerated(layout, before, after)));
-    const isOfDatabase = (move: string): boolean => move.split(' -> ').includes(database('purchases'));
-    const chain = moves(await regenerated(layout, before, after, third)).filter(isOfDatabase);
-    expect(chain).toEqual([`${database('orders')} -> ${database('purchases')}`, `${database('purchases')} -> ${database('sales')}`]);
-    const back = await regenerated(layout, before, after, before);
-    expect(addresses(back)).toEqual(addresses(await regenerated(layout, before)));
-    expect(moves(back).filter(isOfDatabase)).toEqual([`${database('purchases')} -> ${database('orders')}`]);
+    expect(moves(await regenerated('terraform', before, after, after))).toEqual(moves(await regenerated('terraform', before, after)));
+    const isOfDatabase = (move: string): boolean => move.split(' -> ').includes('module.purchases');
+    const chain = moves(await regenerated('terraform', before, after, third)).filter(isOfDatabase);
+    expect(chain).toEqual(['module.orders -> module.purchases', 'module.purchases -> module.sales']);
+    const back = await regenerated('terraform', before, after, before);
+    expect(addresses(back)).toEqual(addresses(await regenerated('terraform', before)));
+    expect(moves(back).filter(isOfDatabase)).toEqual(['module.purchases -> module.orders']);
   });
 
   test('keeps its construct IDs in the CDK', async () => {
@@ -169,15 +162,15 @@ describe('A renamed component', () => {
     expect(made(await regenerated('cdk', before, after))).toEqual(old);
   });
 
-  test.each(LAYOUTS)('can give its old name to a new component: %s', async (layout, database) => {
+  test('can give its old name to a new component', async () => {
     const renamed = stores({ names: { orders: 'purchases' } });
-    const now = await regenerated(layout, before, renamed, `${renamed}\nsql_database orders { in: east storage: 20GiB }`);
-    for (const name of ['purchases', 'orders_2']) expect(built(now).addresses(database(name))).not.toEqual([]);
+    const now = await regenerated('terraform', before, renamed, `${renamed}\nsql_database orders { in: east storage: 20GiB }`);
+    for (const name of ['purchases', 'orders_2']) expect(built(now).addresses(`module.${name}`)).not.toEqual([]);
     const identifiers = names(now).filter((line) => line.includes('identifier'));
     expect(new Set(identifiers).size).toBe(identifiers.length);
   });
 
-  test.each(LAYOUTS)('is recognised by the last part of its ID if only its parent was renamed: %s', async (layout, database) => {
+  test('is recognised by the last part of its ID if only its parent was renamed', async () => {
     const parts = (outer: string): string => `
       ${EAST}
       kind pair extends placed {
@@ -189,9 +182,9 @@ describe('A renamed component', () => {
         b -> two
       }
       pair ${outer} { in: east }`;
-    const now = await regenerated(layout, parts('left'), parts('right'));
-    expect(moves(now)).toContain(`${database('left_one')} -> ${database('right_one')}`);
-    expect(moves(now)).toContain(`${database('left_two')} -> ${database('right_two')}`);
+    const now = await regenerated('terraform', parts('left'), parts('right'));
+    expect(moves(now)).toContain('module.left_one -> module.right_one');
+    expect(moves(now)).toContain('module.left_two -> module.right_two');
   });
 
   test('with changed properties gets a warning on its deletion, with a way to keep it', async () => {
@@ -210,7 +203,8 @@ describe('A renamed component', () => {
 });
 
 describe('The names in a manifest are untrusted', () => {
-  const keeping = (kept: unknown): string => JSON.stringify({ version: 1, kept, files: [] });
+  const keeping = (kept: object): string =>
+    JSON.stringify({ version: 2, kept: { project: 'design', home: null, components: [], ...kept }, files: [] });
   const entry = (id: string, key: unknown, labels: unknown = [key], more = {}): unknown => ({
     id,
     kind: 'sql_database',
@@ -219,19 +213,27 @@ describe('The names in a manifest are untrusted', () => {
     print: 'x',
     ...more,
   });
+
   test.each([
-    [null],
     [{ home: 7, components: {} }],
     [{ components: [null, 1, 'x', [], {}, { id: 1 }] }],
     [{ components: [entry('orders', '"; destroy')] }],
-    [{ components: [entry('orders', 'main'), entry('web', 'main')] }],
-    [{ components: [entry('orders', 'files'), entry('web', 'files_'), entry('files', 'fil_es')] }],
     [{ components: [entry('orders', 'x', ['main', 'x', 'y', 'web', '${x}'])] }],
     [{ components: [entry('orders', 'x', [])] }],
+    [{ components: [entry('orders', 'main'), entry('web', 'main')] }],
     [{ home: 'nowhere', components: [entry('east', 'web', ['web'], { network: 1e9 }), entry('orders', 'web')] }],
+  ])('%j is refused', async (kept) => {
+    const architecture = await design(stores());
+    for (const target of EXPORTED) expect(() => exportArchitecture(architecture, target, keeping(kept))).toThrow('has an invalid value');
+  });
+
+  test.each([
+    [{ components: [entry('orders', 'files'), entry('web', 'files_'), entry('files', 'fil_es')] }],
+    [{ components: [entry('orders', 'x', ['main', 'x', 'y', 'web'])] }],
+    [{ home: 'nowhere', components: [entry('orders', 'web')] }],
     [{ home: 'east', components: [entry('east', 'east', ['east'], { network: 255 })] }],
     [{ components: [entry('__proto__', 'a'), entry('constructor', 'b')] }],
-  ])('%j', async (kept) => {
+  ])('%j gives valid addresses', async (kept) => {
     for (const target of EXPORTED) {
       const exported = exportArchitecture(await design(stores()), target, keeping(kept));
       expect(exported.files.length).toBeGreaterThan(10);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../../src/features/export/index.js';
 import { design } from '../design.js';
-import { manifestOf } from '../targets/terraform/layout.js';
+import { manifestOf } from '../manifest.js';
 
 /** Exports a design whose bills and refunds have these queues. */
 async function exported(bills: string, refunds: string, last?: Exported): Promise<Exported> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { exportArchitecture, type Decisions, type Exported } from '../../../../src/features/export/index.js';
 import { design } from '../design.js';
-import { manifestOf } from '../targets/terraform/layout.js';
+import { manifestOf } from '../manifest.js';
 
 test.each([
   ['message_queue kept { engine: sqs', 'api -> kept'],

@@ -1,10 +1,11 @@
 /** One design has all stores of the edit table. A round edits each store once, so that one plan answers many edits. */
 import { createHash } from 'node:crypto';
 import { inModelSpelling, modelName } from '../../../../src/model/index.js';
-import { exportArchitecture, reconcile, type Decisions, type Exported } from '../../../../src/features/export/index.js';
+import { exportArchitecture, type Exported } from '../../../../src/features/export/index.js';
 import type { Tool } from '../../../../src/catalogue/aws-plan/tool.js';
 import { design } from '../design.js';
 import { componentText, SUBJECTS, SURROUNDINGS, type Properties, type Subject } from './subjects.js';
+import { manifestOf } from '../manifest.js';
 
 export const TOOLS = ['terraform', 'cdk'] as const;
 export type Exports = Readonly<Record<Tool, Exported>>;
@@ -62,25 +63,16 @@ export const ROUNDS: readonly Round[] = [
   designRound('standby region added', `${BEFORE}\ndisaster_recovery rescue { strategy: pilot_light primary: home secondary: third }`),
 ];
 
-const manifests = new WeakMap<Exported, string>();
-
-export function manifestOf(exported: Exported): string {
-  if (!manifests.has(exported)) manifests.set(exported, reconcile(exported.files, null, new Map(), { kept: exported.kept }).manifest.text);
-  return manifests.get(exported)!;
-}
-
 /** Exports a design with both tools, into the folders of earlier exports. */
-export async function exportsOf(text: string, earlier?: Exports, decisions: Decisions = {}): Promise<Exports> {
+export async function exportsOf(text: string, earlier?: Exports): Promise<Exports> {
   const architecture = await design(text);
-  const [terraform, cdk] = TOOLS.map((tool) =>
-    exportArchitecture(architecture, tool, earlier ? manifestOf(earlier[tool]) : null, decisions),
-  );
+  const [terraform, cdk] = TOOLS.map((tool) => exportArchitecture(architecture, tool, earlier ? manifestOf(earlier[tool]) : null));
   return { terraform: terraform!, cdk: cdk! };
 }
 
 /** The export before all rounds. */
 export function recordedExports(): Promise<Exports> {
-  return exportsOf(BEFORE, undefined, { terraform: { layout: 'modules' } });
+  return exportsOf(BEFORE);
 }
 
 /** The lines of an export that define its resources, without comments and layout. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../../src/features/export/index.js';
 import { built, builtText } from '../built/index.js';
 import { design } from '../design.js';
-import { manifestOf } from './rounds.js';
+import { manifestOf } from '../manifest.js';
 
 const HOME = 'region home "us-east-1" { zones: 3 }';
 

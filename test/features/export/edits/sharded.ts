@@ -1,6 +1,6 @@
 import { exportArchitecture, reconcile, type Exported, type ExportTarget } from '../../../../src/features/export/index.js';
 import type { Architecture } from '../../../../src/model/index.js';
-import { design, FLAT_LAYOUT } from '../design.js';
+import { design } from '../design.js';
 
 export function sharded(shards: number, more = ''): Promise<Architecture> {
   return design(`
@@ -19,5 +19,5 @@ export function manifestOf({ kept }: Exported, without: readonly string[] = []):
 
 /** A manifest as version 0.2 wrote it. */
 export async function releasedManifest(shards: number, target: ExportTarget = 'terraform'): Promise<string> {
-  return manifestOf(exportArchitecture(await sharded(shards), target, null, FLAT_LAYOUT), ['sortedAsText']);
+  return manifestOf(exportArchitecture(await sharded(shards), target), ['sortedAsText']);
 }

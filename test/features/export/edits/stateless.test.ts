@@ -2,9 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../../src/features/export/index.js';
 import { built, builtText } from '../built/index.js';
-import { design, FLAT_LAYOUT } from '../design.js';
-import { exportsOf, manifestOf, TOOLS } from './rounds.js';
+import { design } from '../design.js';
+import { exportsOf, TOOLS } from './rounds.js';
 import { STATELESS, STATELESS_EDITS } from './stateless.js';
+import { manifestOf } from '../manifest.js';
 
 const first = await exportsOf(STATELESS);
 const matches = ({ files }: Exported, pattern: RegExp): string[] => builtText({ files }).replace(/\s+/g, ' ').match(pattern) ?? [];
@@ -82,11 +83,9 @@ test.each([
   ['aws_s3_bucket', 'cdn c { origin: b } object_storage b {}', 'object_storage c_logs {}'],
 ])('a component with the name of an existing %s leaves it at its address', async (type, text, added) => {
   const both = await design(`${text} ${added}`);
-  for (const layout of [{}, FLAT_LAYOUT]) {
-    const before = exportArchitecture(await design(text), 'terraform', null, layout);
-    const after = built(exportArchitecture(both, 'terraform', manifestOf(before)));
-    for (const address of built(before).addresses(type)) expect(after.text(address)).toBe(built(before).text(address));
-    const fresh = built(exportArchitecture(both, 'terraform', null, layout)).values(type);
-    expect(new Set(fresh.map((each) => each.name ?? each.bucket_prefix)).size).toBe(after.addresses(type).length);
-  }
+  const before = exportArchitecture(await design(text), 'terraform');
+  const after = built(exportArchitecture(both, 'terraform', manifestOf(before)));
+  for (const address of built(before).addresses(type)) expect(after.text(address)).toBe(built(before).text(address));
+  const fresh = built(exportArchitecture(both, 'terraform')).values(type);
+  expect(new Set(fresh.map((each) => each.name ?? each.bucket_prefix)).size).toBe(after.addresses(type).length);
 });

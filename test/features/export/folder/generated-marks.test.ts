@@ -19,22 +19,22 @@ function folded(files: ReadonlyMap<string, string>): string[] {
 }
 
 describe.each([
-  ['terraform', ['modules/network/main.tf', 'modules/audit/main.tf'], ['moved_from_0.2.tf']],
-  ['cdk', ['lib/constructs/account.ts', 'lib/constructs/audit.ts'], []],
-] as const)('A folder of %s', (tool, own, mechanical) => {
+  ['terraform', 'modules/audit/main.tf'],
+  ['cdk', 'lib/constructs/audit.ts'],
+] as const)('A folder of %s', (tool, own) => {
   test('folds its library and its manifest, and no file of the design', async () => {
     const files = new Map<string, string>();
     const { exported } = await exportOver(files, await design(SHOP), tool);
     const library = exported.files.flatMap((file) => (file.isLibrary ? file.path : []));
     expect(library.length).toBeGreaterThan(10);
-    expect(folded(files).sort()).toEqual([...library, ...mechanical, '.spandrel.json'].sort());
+    expect(folded(files).sort()).toEqual([...library, '.spandrel.json'].sort());
   });
 
-  test('folds a library file under another name, and no file of its owner', async () => {
-    const files = new Map<string, string>(own.map((file) => [file, '# Mine\n']));
+  test('folds no file of its owner beside the library', async () => {
+    const files = new Map<string, string>([[own, '# Mine\n']]);
     await exportOver(files, await design(SHOP), tool);
-    expect(folded(files)).toContain(own[0].replace(/network|account/, 'spandrel_$&'));
-    for (const file of own) expect(folded(files)).not.toContain(file);
+    expect(files.get(own)).toBe('# Mine\n');
+    expect(folded(files)).not.toContain(own);
   });
 
   test.each([false, true])('leaves the `.gitattributes` of its owner alone (force: %s)', async (force) => {

@@ -40,10 +40,7 @@ async function exportInto(texts: Map<string, string>, request: Request, writes =
 
 test.each<[string, Request]>([
   ['Terraform', { target: 'terraform' }],
-  ['short Terraform', { target: 'terraform', decisions: { terraform: { layout: 'modules' } } }],
-  ['flat Terraform', { target: 'terraform', decisions: { terraform: { layout: 'flat' } } }],
   ['the CDK', { target: 'cdk' }],
-  ['the flat CDK', { target: 'cdk', decisions: { cdk: { layout: 'flat' } } }],
   ['Compose', { target: 'compose' }],
   ['Kubernetes', { target: 'kubernetes' }],
   ['monitoring', { target: 'monitoring' }],
@@ -61,11 +58,11 @@ test.each<[string, Request]>([
   }
 });
 
-test('The layout that a killed export has chosen stays without its setting', async () => {
-  const short: Request = { target: 'terraform', decisions: { terraform: { layout: 'modules' } } };
+test('The variables that a killed export has exposed stay without their setting', async () => {
+  const exposing: Request = { target: 'terraform', decisions: { terraform: { expose: ['tags'] } } };
   const [whole, texts] = [new Map<string, string>(), new Map<string, string>()];
-  await exportInto(whole, short);
-  await exportInto(texts, short, 3);
+  await exportInto(whole, exposing);
+  await exportInto(texts, exposing, 3);
   await exportInto(texts, { target: 'terraform' });
   expect(texts).toEqual(whole);
 });

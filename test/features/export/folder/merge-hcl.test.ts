@@ -49,12 +49,12 @@ test('a formatted variable of the owner survives a new cache', async () => {
     design(`users u { rate: 1/s } load_balancer entry  app_server wordpress  sql_database db
       flow page { u -> entry -> wordpress -> db: read ${cache && `wordpress -> ${cache}: read`} } ${cache && `cache ${cache}`}`);
   const files = new Map<string, string>();
-  await exportOver(files, await blog(''), 'modules');
+  await exportOver(files, await blog(''), 'terraform');
   const edited = files.get('main.tf')!.replace(/(?: {4}[A-Z_]+ += .*\n)+/, (run) => {
     const pairs = run.split(/(?<=\n)/).map((line) => line.trim().split(/ += /));
     return aligned([...pairs, ['WORDPRESS_CONFIG_EXTRA_OF_THE_OWNER']]);
   });
-  const { comparison } = await exportOver(files.set('main.tf', edited), await blog('pages'), 'modules');
+  const { comparison } = await exportOver(files.set('main.tf', edited), await blog('pages'), 'terraform');
   expect([comparison.conflicts, comparison.merged]).toEqual([[], ['main.tf']]);
   expect(files.get('main.tf')).toMatch(/PAGES_ADDRESS {23}= [\s\S]*WORDPRESS_CONFIG_EXTRA_OF_THE_OWNER = 1/);
 });

@@ -153,13 +153,6 @@ test('the default alarm takes the place of a false one that two flows share', as
   expect(notes.filter((note) => note.includes('would fire without a fault'))).toHaveLength(2);
 });
 
-test('a folder of version 0.3.0 keeps a false alarm, whose threshold its owner may have edited', async () => {
-  const previous = JSON.stringify({ kept: { ...(await exported(withFailingFlow)).kept, written: '0.3.0 0' } });
-  const { files, consequences } = await exportDesign({ architecture: await design(withFailingFlow) }, { target: 'terraform', previous });
-  expect(files.find(({ path }) => path === 'main.tf')!.text).toContain('expected: errors(a)');
-  expect(consequences!.filter(({ about }) => about === 'alarm')).toHaveLength(2);
-});
-
 test.each([
   ['', 'the export copies no backup of `db` to `far`'],
   [

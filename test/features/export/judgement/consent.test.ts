@@ -3,6 +3,7 @@ import type { SensitiveSetting } from '../../../../src/catalogue/plan-parts/note
 import { exportArchitecture, type Decisions, type Exported } from '../../../../src/features/export/index.js';
 import { withRefusals } from '../../../../src/features/export/judgement/refusals.js';
 import { design } from '../design.js';
+import { manifestOf } from '../manifest.js';
 
 const LOCK: SensitiveSetting = { name: 'lock', value: 30, effect: 'lock' };
 const EXPIRATION: SensitiveSetting = { name: 'expiration', value: 7, effect: 'deletion', harmlessIf: 'raised' };
@@ -10,7 +11,7 @@ const EXPIRATION: SensitiveSetting = { name: 'expiration', value: 7, effect: 'de
 /** Exports a design whose last component builds a setting, after an earlier export. */
 async function exportWith(text: string, sensitive: SensitiveSetting | null, last?: Exported, decisions: Decisions = {}): Promise<Exported> {
   const architecture = await design(text);
-  const previous = last ? JSON.stringify({ kept: last.kept }) : null;
+  const previous = last ? manifestOf(last) : null;
   const notes = sensitive ? [{ component: architecture.components.at(-1)!.id, message: 'It changes.', sensitive }] : [];
   const exported = exportArchitecture(architecture, 'terraform', previous);
   return withRefusals(exported, { design: architecture, notes, protections: [], previous, decisions });

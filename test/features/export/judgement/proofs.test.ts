@@ -5,31 +5,23 @@ import type { Plan } from '../../../../src/catalogue/aws-resources/plan.js';
 import { rulesOf, selects } from '../../../../src/catalogue/plan-parts/request-match.js';
 import { blockingOf } from '../../../../src/features/export/judgement/differences/consequence.js';
 import { withDifferences } from '../../../../src/features/export/judgement/differences/index.js';
-import { draftOf, reconcile, type ExportTarget } from '../../../../src/features/export/index.js';
-import { withTexts } from '../../../../src/features/export/folder/manifest.js';
+import { draftOf, type ExportTarget } from '../../../../src/features/export/index.js';
 import { design } from '../design.js';
 import { notesOf, only, planned } from '../planned.js';
 
 const TOOLS = ['terraform', 'cdk'] as const;
 
-async function exportOf(source: string, target: ExportTarget, previous: string | null = null) {
+async function exportOf(source: string, target: ExportTarget) {
   const architecture = await design(source);
-  const draft = draftOf(architecture, target, previous, {});
+  const draft = draftOf(architecture, target, null, {});
   const exported = withDifferences(architecture, draft);
-  const { manifest } = reconcile(exported.files, null, new Map(), { kept: exported.kept });
   const own = exported.files.filter(({ path }) => !/^modules\/|^lib\/construc|README/.test(path));
   return {
     ...exported,
     text: own.map(({ text }) => text).join('\n'),
     said: [...exported.notes, ...exported.warnings.map(({ message }) => message)].join('\n'),
-    manifest: withTexts(manifest.text, new Map(exported.files.map((each) => [each.path, each.text]))),
     blocking: blockingOf(exported).map(({ message }) => message),
   };
-}
-
-/** The manifest of the same design from version 0.5.0. */
-async function released(source: string, target: ExportTarget): Promise<string> {
-  return (await exportOf(source, target)).manifest.replace(/(?<="written": ?")\S+/, '0.5.0');
 }
 
 async function gapsIn(source: string, change = (built: Plan): Plan => built): Promise<string[]> {
@@ -80,18 +72,6 @@ describe('A program that calls a load balancer', () => {
     );
     expect(only(await planned(source)).balancers[1]!.host).toEqual({ from: 'domain', domain: 'site', subdomain: 'inner-origin' });
     expect(await gapsIn(source)).toEqual([]);
-  });
-
-  test.each(TOOLS)('keeps its address in a %s folder of 0.5.0, which fails `--strict` until its entry is deleted', async (target) => {
-    const first = await exportOf(inner(), target, await released(inner(), target));
-    const second = await exportOf(inner(), target, first.manifest);
-    for (const { text, blocking, said } of [first, second]) {
-      expect(text).not.toMatch(/inner_domain|domains\.inner/);
-      expect(blocking).toEqual([expect.stringContaining('the certificate there does not cover its address')]);
-      expect(said).toContain('delete `inner.address=aws`');
-    }
-    expect((await exportOf(inner(), target, second.manifest.replace('inner.address=aws', 'gone.address=aws'))).blocking).toEqual([]);
-    expect((await exportOf(NAMED, target, second.manifest)).blocking).toEqual([]);
   });
 
   test.each([
@@ -234,20 +214,6 @@ describe('A CORS preflight', () => {
     expect(['/api/posts', '/api/users/7', '/api/contact', '/about'].map(targetOf)).toEqual(['api', 'admin', 'pages', 'pages']);
     expect(notesOf(built, 'entry')).toContain('`api` gets all CORS preflights of `/api/*`, and must also allow the methods of `admin`');
   });
-
-  test.each(TOOLS.flatMap((target) => [[target, notes(), 'gateway'] as const, [target, site(['PUT /api/*', 'api']), 'entry'] as const]))(
-    'gets no new way in a %s folder of 0.5.0, in case %#',
-    async (target, source, key) => {
-      const opens = /allow_origins|preflights: |OPTIONS/;
-      const first = await exportOf(source, target, await released(source, target));
-      const second = await exportOf(source, target, first.manifest);
-      for (const { text, said } of [first, second]) {
-        expect(text).not.toMatch(opens);
-        expect(said).toContain(`delete \`${key}.preflights=off\``);
-      }
-      expect((await exportOf(source, target, second.manifest.replace(`${key}.preflights`, 'gone.preflights'))).text).toMatch(opens);
-    },
-  );
 });
 
 describe('Behind a CDN', () => {

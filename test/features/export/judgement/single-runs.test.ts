@@ -21,7 +21,6 @@ const codeOf = ({ files }: Exported): string =>
 /** These warnings fail `--strict`. */
 const brokenIn = ({ warnings }: Exported): string =>
   warnings.flatMap(({ warning, message }) => (warning === 'broken' ? message : [])).join('\n');
-const released = (folder: Exported): Exported => ({ ...folder, kept: { ...folder.kept!, written: '0.4.0 0' } });
 
 describe.each([
   ['terraform', '', /"s_start_command"[^}]*aws ecs run-task/, 's_start_command'],
@@ -51,14 +50,6 @@ describe.each([
     const accepted = await exportOver(hourly, unstated, target, { acceptChange: ['s'] });
     expect([listRefusals(accepted), listRefusals(await exported(unstated, target, accepted))]).toEqual([[], []]);
   });
-
-  test('repeats the single run of a released folder only with `every`', async () => {
-    const first = await exported(backfill(target === 'terraform' || target === 'cdk' ? 'every: 1h' : 'once: on', rest), target);
-    const files = first.files.map((file) => ({ ...file, text: file.text.replace('rate(60 minutes)', 'at(2099-01-01T00:00:00)') }));
-    const third = await exported(unstated, target, await exported(unstated, target, released({ ...first, files })));
-    expect([HOURLY.test(codeOf(third)), brokenIn(third)]).toEqual([false, '']);
-    expect(codeOf(await exported(backfill('every: 1h', rest), target, third))).toMatch(HOURLY);
-  });
 });
 
 describe.each([
@@ -74,12 +65,6 @@ describe.each([
     for (const variable of ['RUN_COUNT=5', 'RUN_CONCURRENCY=2', 'RUN_SPREAD_SECONDS=28800'])
       expect(codeOf(next)).toMatch(new RegExp(variable.replace('=', '\\W+(?:value\\W+)?')));
     expect([several.test(codeOf(next)), /minutes\W+480/i.test(codeOf(next)), brokenIn(next)]).toEqual([false, false, '']);
-  });
-
-  test('keeps the tasks of a released folder, with a warning', async () => {
-    const third = await exported(paced, target, await exported(paced, target, released(await exported(paced, target))));
-    expect([several.test(codeOf(third)), codeOf(third).includes('RUN_COUNT')]).toEqual([true, false]);
-    expect(brokenIn(third)).toMatch(/exceeds its `concurrency`|does not spread|2 tasks for its 5/);
   });
 });
 

@@ -5,14 +5,15 @@ import type { LocalSystem } from '../../../../src/features/export/targets/compos
 import { exportOver } from '../../../compatibility/upgrades/folders.js';
 import { exported, find } from '../targets/kubernetes/cluster.js';
 import { composeService, composeVariables, kubernetesVariables } from '../targets/compose/containers.js';
-import { design, FLAT, FLAT_LAYOUT } from '../design.js';
+import { design } from '../design.js';
 import { BLOG, RAILS } from './image-designs.js';
+import { built, builtText } from '../built/index.js';
+import { manifestOf } from '../manifest.js';
 
 const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes'] as const;
 
 async function codeOf(text: string, target: ExportTarget): Promise<string> {
-  const { files } = exportArchitecture(await design(text), target, target === 'terraform' ? FLAT : null, FLAT_LAYOUT);
-  return files.flatMap((file) => (/\.t[fs]$/.test(file.path) ? file.text.replace(/\s+/g, ' ') : [])).join('\n');
+  return builtText(exportArchitecture(await design(text), target)).replace(/\s+/g, ' ');
 }
 
 const calling = (callee: string, env: string, kind = 'app_server'): string =>
@@ -72,18 +73,32 @@ describe('Kubernetes', () => {
 });
 
 describe('AWS', () => {
-  test('a URL with a password is a write-only secret', async () => {
-    const code = await codeOf(RAILS, 'terraform');
-    expect(code).toContain(
-      'secret_string_wo = "rediss://:${ephemeral.aws_secretsmanager_secret_version.web__reads_valkey_auth_token.secret_string}@',
+  test('a URL with a password is a write-only secret, which the task waits for', async () => {
+    const result = exportArchitecture(await design(RAILS), 'terraform');
+    const resources = built(result);
+    expect(resources.values('aws_secretsmanager_secret_version.web__env_redis_url')).toEqual([
+      {
+        secret_id: expect.stringContaining('aws_secretsmanager_secret.web__env_redis_url.'),
+        secret_string_wo: expect.stringContaining(
+          'rediss://:${ephemeral.aws_secretsmanager_secret_version.web__reads_valkey_auth_token.secret_string}@',
+        ),
+        secret_string_wo_version: expect.anything(),
+      },
+    ]);
+    expect(resources.text('module.web.aws_ecs_task_definition')).toMatch(
+      /name += "REDIS_URL"\s+valueFrom = aws_secretsmanager_secret\.web__env_redis_url\.arn/,
     );
-    expect(code).toContain('name = "REDIS_URL" valueFrom = aws_secretsmanager_secret_version.web__env_redis_url.secret_id');
+    // The reference to the version makes Terraform write the value first.
+    expect(result.files.find(({ path }) => path === 'main.tf')?.text).toMatch(
+      /REDIS_URL += aws_secretsmanager_secret_version\.web__env_redis_url\./,
+    );
   });
 
   test('an own login replaces that of the master', async () => {
-    const code = await codeOf(calling('sql_database x { logins: own }', 'U: x.user, P: x.password'), 'terraform');
-    expect(code).toContain('name = "U" value = "api"');
-    expect(code).toContain('name = "P" valueFrom = var.api_secrets["X_PASSWORD"]');
+    const result = exportArchitecture(await design(calling('sql_database x { logins: own }', 'U: x.user, P: x.password')), 'terraform');
+    const task = built(result, { api_secrets: { X_PASSWORD: 'arn:own' } }).text('aws_ecs_task_definition');
+    expect(task).toMatch(/name += "U"\s+value = "api"/);
+    expect(task).toMatch(/name += "P"\s+valueFrom = "arn:own"/);
   });
 
   test.each([
@@ -109,8 +124,8 @@ describe('AWS', () => {
 
   test('another owner of deployed files needs a step', async () => {
     const warns = async (before: string): Promise<boolean> => {
-      const { kept } = exportArchitecture(await design(before), 'cdk');
-      const { warnings } = exportArchitecture(await design(BLOG), 'cdk', JSON.stringify({ files: [], kept }));
+      const earlier = exportArchitecture(await design(before), 'cdk');
+      const { warnings } = exportArchitecture(await design(BLOG), 'cdk', manifestOf(earlier));
       return warnings.some(({ message }) => message.includes('chown -R 33:33'));
     };
     expect([await warns(BLOG.replace('file_owner: 33', '')), await warns(BLOG)]).toEqual([true, false]);
@@ -139,7 +154,7 @@ describe.each(TARGETS)('%s', (target) => {
     const text = `${calling('sql_database x\nload_balancer entry', 'MY_HOST: x.host, MY_URL: x.url')}
       region west "us-west-2"\n${store}\nusers u { rate: 1/s }\ndns site\nu -> site -> entry -> api
       disaster_recovery plan { strategy: warm_standby  primary: eu  secondary: west }`;
-    const { files } = exportArchitecture(await design(text), target, null, FLAT_LAYOUT);
+    const { files } = exportArchitecture(await design(text), target);
     // The targets for containers build no standby. Compose repeats each variable for its local processes.
     const uses = files.flatMap((file) => file.text.match(/MY_HOST(?:[":]| +=)/g) ?? []);
     expect(uses).toHaveLength(target === 'kubernetes' ? 1 : 2);

@@ -2,12 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ComposeService } from '../../../../src/features/export/targets/compose/services.js';
-import { exportArchitecture, reconcile, type Exported, type ExportTarget } from '../../../../src/features/export/index.js';
+import { exportArchitecture, type Exported, type ExportTarget } from '../../../../src/features/export/index.js';
 import { exported, find } from '../targets/kubernetes/cluster.js';
 import { composeService, composeVariables, kubernetesVariables } from '../targets/compose/containers.js';
 import { built } from '../built/index.js';
 import { design } from '../design.js';
 import { STORES } from '../stores.js';
+import { manifestOf } from '../manifest.js';
 
 const IMAGE = 'image: "shop/app:1"';
 const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes'] as const;
@@ -138,18 +139,13 @@ describe('The file system', () => {
 });
 
 test.each([
-  ['terraform', 'api=variables mailer=variables report=variables', /MAILS_REGION/],
-  ['cdk', 'api=variables mailer=variables report=variables', /MAILS_REGION/],
-  ['compose', 'report=schedule', /profiles/],
-  ['kubernetes', 'api=variables mailer=port mailer=variables report=schedule report=variables', /MAILS_REGION|report--nightly/],
-] as const)('A released folder of %s keeps its contract until its entries are deleted', async (target, entries, current) => {
+  ['terraform', /MAILS_REGION/],
+  ['cdk', /MAILS_REGION/],
+  ['compose', /profiles/],
+  ['kubernetes', /MAILS_REGION[\s\S]*report--nightly|report--nightly[\s\S]*MAILS_REGION/],
+] as const)('A second export to %s has the same contract', async (target, term) => {
   const architecture = await design(SHOP);
   const first = exportArchitecture(architecture, target);
-  const { contract: _, ...released } = first.kept!;
-  const after = (kept: Exported['kept']): Exported =>
-    exportArchitecture(architecture, target, reconcile(first.files, null, new Map(), { kept }).manifest.text);
-  const third = after(after(released).kept);
-  expect(third.kept?.contract?.join(' ')).toBe(entries);
-  expect(textOf(third)).not.toMatch(current);
-  expect(textOf(after({ ...released, contract: [] }))).toMatch(current);
+  expect(textOf(first)).toMatch(term);
+  expect(textOf(exportArchitecture(architecture, target, manifestOf(first)))).toBe(textOf(first));
 });

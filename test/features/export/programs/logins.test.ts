@@ -1,9 +1,10 @@
 // The accounts of users in Cognito, and of programs in databases.
 import { describe, expect, test } from 'vitest';
 import { exportDesign } from '../../../../src/api/export.js';
-import { reconcile, type Exported } from '../../../../src/features/export/index.js';
+import { type Exported } from '../../../../src/features/export/index.js';
 import { imported } from '../../import/imported.js';
 import { design } from '../design.js';
+import { manifestOf } from '../manifest.js';
 
 const staff = (properties = '') => `users staff { rate: 5/s }
   identity_provider accounts { mfa: on  ${properties} }
@@ -15,8 +16,6 @@ const staff = (properties = '') => `users staff { rate: 5/s }
 const exported = async (text: string, target: 'terraform' | 'cdk', previous: string | null = null, more = {}) =>
   exportDesign({ architecture: await design(text) }, { target, previous, simulate: false, ...more });
 const codeOf = ({ files }: Exported) => files.flatMap(({ path, text }) => (/^main\.tf$|^lib\/[\w-]+\.ts$/.test(path) ? text : [])).join('');
-const manifestOf = ({ files, kept }: Exported) => reconcile(files, null, new Map(), { kept }).manifest.text;
-const asReleased = (each: Exported) => manifestOf(each).replace(/(?<="written": ")\S+/, '0.3.0');
 
 test.each([
   ['', /sign_up += false\s+ignore_case += true/, /minutes\(60\),\s+ignoreCase: true/],
@@ -62,38 +61,18 @@ test.each([
   expect(text.match(/(?:sign_up|case_sensitive|sender): \S+/g)).toEqual(properties);
 });
 
-describe('a folder of version 0.3.0', () => {
-  const earlier = async (target: 'terraform' | 'cdk') => asReleased(await exported(staff('case_sensitive: on'), target));
+describe('a folder with a pool that tells the letter case apart', () => {
+  const earlier = async (target: 'terraform' | 'cdk') => manifestOf(await exported(staff('case_sensitive: on'), target));
 
-  test('closes its open pool, and says so once', async () => {
-    const said = ({ warnings }: Exported) => warnings.filter(({ message }) => /anyone could register.*`sign_up: open`/.test(message));
-    const listed = manifestOf(await exported(staff(), 'terraform')).replace('"behaviour": [', '$&"accounts.sign_up=open",\n');
-    for (const manifest of [await earlier('terraform'), listed]) {
-      const first = await exported(staff(), 'terraform', manifest);
-      const second = await exported(staff(), 'terraform', manifestOf(first));
-      expect(codeOf(first)).toMatch(/sign_up += false/);
-      expect([said(first).length, said(second), first.kept!.behaviour]).toEqual([1, [], []]);
-      const open = await exported(staff('sign_up: open'), 'terraform', manifest);
-      expect([codeOf(open), said(open)]).toEqual([expect.stringMatching(/sign_up += true/), []]);
-    }
+  test.each(['terraform', 'cdk'] as const)('never changes that in %s', async (target) => {
+    const edited = await exported(staff('case_sensitive: off'), target, await earlier(target));
+    expect(codeOf(edited)).not.toMatch(/ignore_case|ignoreCase/);
+    expect(edited.notes).toContainEqual(expect.stringContaining('It keeps `case_sensitive: on`'));
   });
 
-  test('follows a written value, but never changes the letter case', async () => {
-    const closed = await exported(staff('sign_up: closed  case_sensitive: off'), 'terraform', await earlier('terraform'));
-    expect(codeOf(closed)).toMatch(/sign_up += false\n\}/);
-    expect(closed.kept!.behaviour).toEqual([]);
-    expect(closed.notes).toContainEqual(expect.stringContaining('It keeps `case_sensitive: on`'));
-  });
-
-  test('gets both corrections if it was never deployed', async () => {
+  test('follows the design if it was never deployed', async () => {
     const again = await exported(staff(), 'terraform', await earlier('terraform'), { decisions: { notDeployed: ['accounts'] } });
     expect(codeOf(again)).toMatch(/sign_up += false\s+ignore_case += true/);
-  });
-
-  test('stays closed in the CDK', async () => {
-    const again = await exported(staff(), 'cdk', await earlier('cdk'));
-    expect(codeOf(again)).not.toMatch(/signUp|ignoreCase/);
-    expect(again.kept!.behaviour).toEqual([]);
   });
 });
 

@@ -24,7 +24,7 @@ function folder() {
     files,
     /** The variables that `main.tf` gives the programs, and the notes. */
     async exported(text: string, options: Parameters<typeof exportOver>[3] = {}) {
-      const { notes } = (await exportOver(files, await design(text), 'modules', options)).exported;
+      const { notes } = (await exportOver(files, await design(text), 'terraform', options)).exported;
       const names = files.get('main.tf')!.match(/(?<=^ +|\{ |, )[A-Z][A-Z\d_]+(?= +=)/gm) ?? [];
       return { names: names.sort(), notes: notes.join('\n') };
     },
@@ -117,17 +117,5 @@ describe('A deployed program', () => {
     const { exported } = folder();
     const before = await exported(shop(''));
     expect((await exported(shop('').replaceAll('tasks', 'jobs').replaceAll('assets', 'media'))).names).toEqual(before.names);
-  });
-
-  test('has every variable in the folder of an earlier release', async () => {
-    const { files, exported } = folder();
-    await exported(shop('URL: db.url'));
-    const manifest = JSON.parse(files.get(MANIFEST)!);
-    delete manifest.kept.variables;
-    files.set(MANIFEST, JSON.stringify(manifest));
-    for (const _ of [1, 2])
-      expect((await exported(shop('URL: db.url'))).names).toEqual(
-        expect.arrayContaining([...DB, 'DB_CREDENTIALS', 'SESSIONS_AUTH_TOKEN', 'TASKS_QUEUE', 'TASKS_2_QUEUE']),
-      );
   });
 });

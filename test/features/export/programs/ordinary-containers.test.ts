@@ -5,23 +5,15 @@ import { exportArchitecture, type Exported, type ExportTarget } from '../../../.
 import { built } from '../built/index.js';
 import { exported, find } from '../targets/kubernetes/cluster.js';
 import { composeVariables, kubernetesVariables } from '../targets/compose/containers.js';
-import { design, FLAT, FLAT_LAYOUT } from '../design.js';
+import { design } from '../design.js';
 
 const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes'] as const;
-const LAYOUTS = ['modules', 'flat'] as const;
 
-async function exportOf(text: string, target: ExportTarget, manifest: string | null = null): Promise<Exported> {
-  return exportArchitecture(await design(text), target, manifest);
-}
-
-async function terraform(text: string, layout: (typeof LAYOUTS)[number]): Promise<Exported> {
-  return layout === 'flat' ? exportArchitecture(await design(text), 'terraform', FLAT, FLAT_LAYOUT) : exportOf(text, 'terraform');
+async function exportOf(text: string, target: ExportTarget): Promise<Exported> {
+  return exportArchitecture(await design(text), target);
 }
 
 const textOf = ({ files }: Exported, paths: RegExp): string => files.flatMap(({ path, text }) => (paths.test(path) ? text : [])).join('\n');
-
-const manifestOf = ({ kept }: Exported, written?: string): string =>
-  JSON.stringify({ files: [], kept: { ...kept, ...(written !== undefined && { written }) } });
 
 async function causesIn(text: string, target: ExportTarget, type: NoteCause['type']): Promise<object[]> {
   const { warnings } = await exportOf(text, target);
@@ -39,8 +31,8 @@ describe('The health path', () => {
     flow posts { route: "/api/*"  readers -> entry -> api }`;
   const OWN = site('health_path: "/ping"');
 
-  test.each(LAYOUTS)('of a server replaces that of its balancer in Terraform, %s', async (layout) => {
-    const groups = built(await terraform(OWN, layout)).values<{ health_check: { path: string }[] }>('aws_lb_target_group');
+  test('of a server replaces that of its balancer in Terraform', async () => {
+    const groups = built(await exportOf(OWN, 'terraform')).values<{ health_check: { path: string }[] }>('aws_lb_target_group');
     expect(groups.map((each) => each.health_check[0]?.path).sort()).toEqual(['/api/health/', '/ping']);
   });
 
@@ -83,20 +75,9 @@ describe('The folders that a container on ECS writes to', () => {
     return [mountPoints.map(({ containerPath }) => containerPath), linuxParameters?.tmpfs];
   };
 
-  test.each(LAYOUTS)('are open to every user, %s', async (layout) => {
-    expect(foldersIn(await terraform(api('"/var/run"'), layout))).toEqual([[], [tmpfs('/tmp'), tmpfs('/var/run')]]);
-    expect(foldersIn(await terraform(api('"/"'), layout))).toEqual([[], undefined]);
-  });
-
-  test('stay on the disk in an earlier folder, until its entry is deleted', async () => {
-    const text = api('"/var/run"');
-    const upgraded = await exportOf(text, 'terraform', manifestOf(await exportOf(text, 'terraform'), '0.5.0 0'));
-    const again = await exportOf(text, 'terraform', manifestOf(upgraded));
-    for (const each of [upgraded, again]) {
-      expect(foldersIn(each)).toEqual([['/tmp', '/var/run'], undefined]);
-      expect(each.notes.join()).toContain('delete `api.tmp=disk`');
-    }
-    expect(foldersIn(await exportOf(text, 'terraform', manifestOf(again).replace('api.tmp=disk', '')))[0]).toEqual([]);
+  test('are open to every user', async () => {
+    expect(foldersIn(await exportOf(api('"/var/run"'), 'terraform'))).toEqual([[], [tmpfs('/tmp'), tmpfs('/var/run')]]);
+    expect(foldersIn(await exportOf(api('"/"'), 'terraform'))).toEqual([[], undefined]);
   });
 });
 
@@ -137,13 +118,6 @@ describe('The URL of an SQL database', () => {
       U: expect.stringMatching(/\/app\?sslmode=disable$/),
       M: 'disable',
     });
-  });
-
-  test('stays as it is in an earlier folder', async () => {
-    const text = calling('sql_database x', 'U: x.url');
-    const upgraded = await exportOf(text, 'terraform', manifestOf(await exportOf(text, 'terraform'), '0.5.0 0'));
-    expect(endIn(upgraded)).toBe('x_db');
-    expect(upgraded.notes.join()).toContain('delete `api.sql_urls=bare`');
   });
 });
 
@@ -207,7 +181,8 @@ test.each([
   ['runtime: "node"  handler: "index.handler"', { package_type: 'Image' }, 'needs a `runtime` of Lambda'],
 ])('a function with `%s` runs %j', async (properties, expected, note) => {
   const result = await exportOf(`function api { ${properties} }`, 'terraform');
-  expect(built(result, { api_archive: 's3://releases/a/b.zip' }).values('aws_lambda_function')).toMatchObject([expected]);
+  const variables = expected.package_type === 'Zip' ? { api_archive: 's3://releases/a/b.zip' } : {};
+  expect(built(result, variables).values('aws_lambda_function')).toMatchObject([expected]);
   expect(textOf(result, /^variables\.tf$/).includes('"api_image"')).toBe(expected.package_type === 'Image');
   expect(result.notes.join()).toContain(note);
 });

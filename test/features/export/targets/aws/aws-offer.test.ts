@@ -4,16 +4,15 @@ import { plan } from '../../../../../src/catalogue/aws-plan/plan.js';
 import { isListedIn } from '../../../../../src/catalogue/providers/aws/instance-classes.js';
 import { plainType } from '../../../../../src/catalogue/providers/aws/instance-types.js';
 import { REGIONS } from '../../../../../src/catalogue/providers/aws/regions.js';
-import { readPreviousExport, type PreviousExport } from '../../../../../src/catalogue/plan-parts/previous-export.js';
 import { versionWarnings } from '../../../../../src/catalogue/aws-plan/engine-version.js';
 import { exportArchitecture } from '../../../../../src/features/export/index.js';
 import { smallClass, smallNode } from '../../../../../src/catalogue/aws-plan/small-environment.js';
 import { solved } from '../../../../catalogue/kinds/design.js';
 import { design } from '../../design.js';
-import { manifestOf } from '../../edits/rounds.js';
+import { manifestOf } from '../../manifest.js';
 
-async function planned(region: string, text: string, previous?: PreviousExport) {
-  const whole = plan(await design(`region r "${region}" { ${text} }`), previous && readPreviousExport(previous));
+async function planned(region: string, text: string) {
+  const whole = plan(await design(`region r "${region}" { ${text} }`));
   const warnings = whole.notes.flatMap(({ warning, message }) => (warning ? `${warning}: ${message}` : []));
   return { ...whole.regions[0]!, whole, warnings, built: whole.placements.map(({ built }) => built).join() };
 }
@@ -69,15 +68,11 @@ describe('Machine types', () => {
   });
 
   test.each([
-    ['eu-south-1', 'sql_database x', 'db.m7g.large', 'db.m6g.large'],
-    ['eu-west-1', 'search_engine x { instance: "t3.small.search" }', 'r7g.large.search with 500 GiB', 't3.small.search'],
-    ['eu-west-1', 'sql_database x { instance: "db.m7a.large" }', 'db.m7a.large', 'db.m7g.large'],
-  ])('in %s, a released folder of %s keeps %s until its entry is deleted', async (region, text, kept, fresh) => {
-    const { types: _, ...released } = (await planned(region, text)).whole.kept;
-    const first = await planned(region, text, released);
-    expect(first.built).toContain(kept);
-    expect((await planned(region, text, first.whole.kept)).built).toContain(kept);
-    expect((await planned(region, text, { ...first.whole.kept, types: [], sizes: [] })).built).toContain(fresh);
+    ['eu-south-1', 'sql_database x', 'db.m6g.large'],
+    ['eu-west-1', 'search_engine x { instance: "t3.small.search" }', 't3.small.search'],
+    ['eu-west-1', 'sql_database x { instance: "db.m7a.large" }', 'db.m7g.large'],
+  ])('in %s, `%s` gets %s', async (region, text, type) => {
+    expect((await planned(region, text)).built).toContain(type);
   });
 });
 

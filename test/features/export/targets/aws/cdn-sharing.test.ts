@@ -4,10 +4,10 @@ import { solveArchitecture } from '../../../../../src/analysis/judge/solve.js';
 import { verdictsOf } from '../../../../../src/analysis/judge/verdicts.js';
 import { deployedDesign } from '../../../../../src/catalogue/aws-plan/deployed/design.js';
 import { plan } from '../../../../../src/catalogue/aws-plan/plan.js';
-import { draftOf, reconcile, type ExportTarget } from '../../../../../src/features/export/index.js';
+import { draftOf, type ExportTarget } from '../../../../../src/features/export/index.js';
 import type { Architecture } from '../../../../../src/model/index.js';
 import { built } from '../../built/index.js';
-import { design, FLAT } from '../../design.js';
+import { design } from '../../design.js';
 
 const SESSIONS = `users shoppers { rate: 20/s }  dns site  cdn edge
   region eu "eu-west-1" { load_balancer entry { tls: terminate }  web_server shop { replicas: 2  authentication: session } }
@@ -23,10 +23,9 @@ const BLOG = `users readers { rate: 80/s }  cdn edge { ttl: 15m  objects: 5k }  
 const metric = (architecture: Architecture, id: string, name: string) =>
   solveArchitecture(architecture).components[id]?.metrics[name]?.value;
 
-async function exportOf(text: string, target: ExportTarget, previous: string | null = null) {
-  const { exported } = draftOf(await design(text), target, previous);
-  const manifest = reconcile(exported.files, null, new Map(), { kept: exported.kept }).manifest.text;
-  return { ...exported, manifest, code: exported.files.map((file) => file.text.replace(/\s+/g, ' ')).join('\n') };
+async function exportOf(text: string, target: ExportTarget) {
+  const { exported } = draftOf(await design(text), target, null);
+  return { ...exported, code: exported.files.map((file) => file.text.replace(/\s+/g, ' ')).join('\n') };
 }
 
 /** Each behaviour in Terraform: its path, its default TTL, and whether the origin gets and sets cookies. */
@@ -101,7 +100,7 @@ describe('CloudFront', () => {
     ['flows without routes', WITHOUT_ROUTES, ['* 0 gets sets']],
     ['a blog', BLOG, ['/wp-admin/async-upload.php off gets sets', '/wp-content/* 900 gets', '/* 900 gets', '* off gets sets']],
   ])('shares no cookie with %s', async (_, text, behaviours) => {
-    for (const previous of [null, FLAT]) expect(behavioursOf(await exportOf(text, 'terraform', previous))).toEqual(behaviours);
+    expect(behavioursOf(await exportOf(text, 'terraform'))).toEqual(behaviours);
   });
 
   test.each([
@@ -115,27 +114,11 @@ describe('CloudFront', () => {
   test('has the same routes in the CDK', async () => {
     expect((await exportOf(MIXED, 'cdk')).code).toMatch(/ttl: 3_?600, optIn: true, shared: \{ '\/products\/\*': 'anonymous',? \}/);
   });
-
-  test.each(['terraform', 'cdk'] as const)('shares no cookie in an earlier folder of %s either, and says so once', async (target) => {
-    const fresh = await exportOf(SESSIONS, target);
-    const { key } = fresh.kept!.components.find(({ id }) => id === 'edge')!;
-    const listed = fresh.manifest.replace('"behaviour": [', `$&"${key}.service_ttl=default",\n`);
-    for (const earlier of [fresh.manifest.replace(/(?<="written": ")\S+/, '0.4.0'), listed]) {
-      const first = await exportOf(SESSIONS, target, earlier);
-      const second = await exportOf(SESSIONS, target, first.manifest);
-      expect(first.code).toMatch(/opt_in = true|optIn: true/);
-      const said = [first, second].map(({ warnings }) => warnings.filter(({ message }) => message.includes('the same session')).length);
-      expect([said, second.code]).toEqual([[1, 0], first.code]);
-    }
-  });
 });
 
 test.each([
-  ['terraform', null, /output "accounts_client_id" \{[^}]*module\.accounts\.client_id/],
-  ['terraform', FLAT, /output "accounts_client_id" \{[^}]*aws_cognito_user_pool_client\.accounts\.id/],
-  ['cdk', null, /CfnOutput\(this, 'ClientId', \{ value: client\.userPoolClientId/],
-] as const)('a front end gets the client ID of Cognito from %s (%#)', async (target, previous, output) => {
-  expect((await exportOf('users u { rate: 1/s }  identity_provider accounts  u -> accounts: login', target, previous)).code).toMatch(
-    output,
-  );
+  ['terraform', /output "accounts_client_id" \{[^}]*module\.accounts\.client_id/],
+  ['cdk', /CfnOutput\(this, 'ClientId', \{ value: client\.userPoolClientId/],
+] as const)('a front end gets the client ID of Cognito from %s', async (target, output) => {
+  expect((await exportOf('users u { rate: 1/s }  identity_provider accounts  u -> accounts: login', target)).code).toMatch(output);
 });

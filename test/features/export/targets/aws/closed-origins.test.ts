@@ -19,8 +19,8 @@ const shop = (more = '', entry = 'rate_limit: 50/s per client'): string => `
 const ADMIN = 'app_server admin { in: east }  flow manage { route: "POST /admin/*"  visitors -> edge -> entry -> admin }';
 
 describe('A load balancer that only a CDN calls', () => {
-  test.each(['modules', 'flat'] as const)('admits only its distribution in the %s layout of Terraform', async (layout) => {
-    const exported = exportArchitecture(await design(shop(ADMIN)), 'terraform', null, { terraform: { layout } });
+  test('admits only its distribution in Terraform', async () => {
+    const exported = exportArchitecture(await design(shop(ADMIN)), 'terraform');
     const resources = built(exported);
     expect(exported.refusals).toEqual([]);
     const rules = resources.values('aws_vpc_security_group_ingress_rule');
@@ -46,14 +46,12 @@ describe('A load balancer that only a CDN calls', () => {
     expect(resources.values('aws_cloudfront_function')).toMatchObject([{ code: VIEWER_ADDRESS_FUNCTION }]);
   });
 
-  test.each([
-    ['constructs', 'cdnToken: readOriginToken(config)'],
-    ['flat', "httpHeader('X-Origin-Token', [readOriginToken(config)])"],
-  ] as const)('admits only its distribution in the %s layout of the CDK', async (layout, condition) => {
-    const { files } = exportArchitecture(await design(shop()), 'cdk', null, { cdk: { layout } });
+  test('admits only its distribution in the CDK', async () => {
+    const { files } = exportArchitecture(await design(shop()), 'cdk');
     const textOf = (name: string): string => files.find(({ path }) => path === `lib/${name}-stack.ts`)!.text;
     expect(textOf('network').match(/allowFrom\w+\(.*?\d+/g)).toEqual(['allowFromCloudFront(groups.entry, 443']);
-    for (const part of [condition, 'token: readOriginToken(config)', 'viewerAddress: true']) expect(textOf('app')).toContain(part);
+    for (const part of ['cdnToken: readOriginToken(config)', 'token: readOriginToken(config)', 'viewerAddress: true'])
+      expect(textOf('app')).toContain(part);
     expect(textOf('app')).not.toMatch(/redirect/i);
   });
 

@@ -5,8 +5,8 @@ import { manualSteps } from '../../../../../src/features/export/edits/manual-ste
 import { storesIn } from '../../../../../src/features/export/edits/stores.js';
 import { exportArchitecture, type Exported } from '../../../../../src/features/export/index.js';
 import { built } from '../../built/index.js';
-import { design, FLAT_LAYOUT } from '../../design.js';
-import { manifestOf } from '../terraform/layout.js';
+import { design } from '../../design.js';
+import { manifestOf } from '../../manifest.js';
 
 const [EAST, WEST] = ['us-east-1', 'eu-west-1'];
 const REGIONS = `region east "${EAST}" region west "${WEST}"`;
@@ -81,12 +81,8 @@ const SHOP = standby(
    key_value_store scores { in: east  engine: redis  replication_factor: 2  instance: "cache.r7g.large" } ${PLAN}`,
 );
 
-test.each([
-  ['modules', {}],
-  ['flat', FLAT_LAYOUT],
-])('Terraform watches, permits and resizes the copies in the layout %s', async (_layout, settings) => {
-  const exported = exportArchitecture(await design(SHOP), 'terraform', null, settings);
-  const resources = built(exported);
+test('Terraform watches, permits and resizes the copies', async () => {
+  const resources = built(exportArchitecture(await design(SHOP), 'terraform'));
   const alarm = (name: string) => resources.values(`aws_cloudwatch_metric_alarm.${name}`)[0];
   expect(alarm('orders_copy_lag')).toMatchObject({ dimensions: { ReceivingRegion: WEST } });
   expect(alarm('orders_west_copy_lag')).toMatchObject({
@@ -100,7 +96,7 @@ test.each([
   const [role] = resources.values<{ policy: { Statement: object[] } }>('aws_iam_role_policy.covers_replication');
   expect(role!.policy.Statement.at(-1)).toMatchObject({ Action: ['kms:Decrypt', 'kms:Encrypt', 'kms:GenerateDataKey'] });
   expect(resources.values('aws_elasticache_global_replication_group')).toMatchObject([{ cache_node_type: 'cache.r7g.large' }]);
-  expect(exported.files.map(({ text }) => text).join('')).toMatch(/ignore_changes += \[node_type,/);
+  expect(resources.text('module.scores')).toMatch(/ignore_changes += \[node_type,/);
 });
 
 test.each([

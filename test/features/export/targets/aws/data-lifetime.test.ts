@@ -6,7 +6,7 @@ import { plan } from '../../../../../src/catalogue/aws-plan/plan.js';
 import type { BucketPlan } from '../../../../../src/catalogue/aws-resources/managed-services.js';
 import { solved, value } from '../../../../catalogue/kinds/design.js';
 import { built, builtText } from '../../built/index.js';
-import { design, FLAT_LAYOUT } from '../../design.js';
+import { design } from '../../design.js';
 import { exportOver, listRefusals, withoutRecords } from '../../earlier-export.js';
 import { planned } from '../../planned.js';
 
@@ -102,9 +102,9 @@ const EVERYTHING = `${stream('kinesis')}  ${table('in: home  retention: 1d')}  r
   object_storage files { in: home  retention: 400d  immutable: on  lifecycle: after(90d, archive) }  api -> files
   backup nightly { of: [files]  keep: 10d  immutable: on  copy_to: spare }`;
 
-test.each([{}, FLAT_LAYOUT])('Terraform prints the settings with %j', async (layout) => {
-  const resources = built(await exportOver(null, EVERYTHING, 'terraform', layout));
-  expect(resources.values(/aws_s3_bucket_lifecycle_configuration\.files|module\.files\.aws_s3_bucket_lifecycle/)).toMatchObject([
+test('Terraform builds the settings', async () => {
+  const resources = built(await exportOver(null, EVERYTHING, 'terraform'));
+  expect(resources.values('module.files.aws_s3_bucket_lifecycle_configuration')).toMatchObject([
     { rule: [{ expiration: [{ days: 400 }], transition: [{ days: 90, storage_class: 'GLACIER_IR' }] }] },
   ]);
   expect(resources.values('aws_s3_bucket_object_lock_configuration')).toMatchObject([

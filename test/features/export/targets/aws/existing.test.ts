@@ -3,16 +3,16 @@ import { solveArchitecture } from '../../../../../src/analysis/judge/solve.js';
 import { gapsOf } from '../../../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { plan } from '../../../../../src/catalogue/aws-plan/plan.js';
 import { programsOf } from '../../../../../src/features/export/programs/application/aws-endpoints.js';
-import { wayTo } from '../../../../../src/features/export/programs/application/connection-fields.js';
 import { exportArchitecture, type Exported } from '../../../../../src/features/export/index.js';
-import { arnsOf } from '../../../../../src/features/export/targets/terraform/managed-links.js';
-import { takenNames } from '../../../../../src/features/export/targets/terraform/program.js';
 import { copyTable, isKind, type Architecture } from '../../../../../src/model/index.js';
 import { built } from '../../built/index.js';
-import { design, FLAT_LAYOUT } from '../../design.js';
+import { design } from '../../design.js';
 import { twoSystems } from '../../parts.js';
+import { manifestOf } from '../../manifest.js';
+import { memoiseByObject } from '../../../../../src/base/index.js';
 
 const [whole, existing] = [await design(twoSystems()), await design(twoSystems('existing: on'))];
+const resourcesOf = memoiseByObject((architecture: Architecture) => built(exportArchitecture(architecture, 'terraform')));
 const shop = (db: string, api = ''): Promise<Architecture> =>
   design(`users u { rate: 5/s }  load_balancer lb  app_server web  app_server api { ${api} }  sql_database db { ${db} }
     flow f { u -> lb -> web -> api  web -> db }`);
@@ -21,7 +21,6 @@ const textOf = ({ files }: Exported, end: string): string =>
     .filter(({ path }) => path.endsWith(end) && !path.includes('/'))
     .map(({ text }) => text)
     .join('\n');
-const manifestOf = ({ kept, files }: Exported): string => JSON.stringify({ kept, files: files.map(({ path }) => ({ path, sha256: '' })) });
 
 describe('An existing component', () => {
   test('has the same metrics, and breaks no flow', async () => {
@@ -31,30 +30,35 @@ describe('An existing component', () => {
   });
 
   test.each(['web', 'handler'])('gives %s the variables, rules and permissions of a built one', (key) => {
-    const [built, given] = [whole, existing].map((architecture) => {
-      const planned = plan(architecture);
-      const region = planned.regions[0]!;
-      const caller = programsOf(region).find(({ origin }) => origin.key === key)!;
-      return [takenNames(planned, region, caller).sort(), caller.uses, region.access.filter(({ reason }) => reason.includes(key))];
+    const [own, given] = [whole, existing].map((architecture) => {
+      const region = plan(architecture).regions[0]!;
+      const { uses } = programsOf(region).find(({ origin }) => origin.key === key)!;
+      const program = resourcesOf(architecture).text(new RegExp(`^module\\.${key}\\.aws_(?:ecs_task_definition|lambda_function)\\.`));
+      const variables = program.match(/(?<=name += ")[A-Z]\w+(?=")|\b[A-Z][A-Z\d_]+(?= +=)/g)!.sort();
+      return [variables, uses, region.access.filter(({ reason }) => reason.includes(key))];
     });
-    expect(given).toEqual(built);
+    expect(given).toEqual(own);
   });
 
   test('has an ARN for each one of the built resource', () => {
-    const region = plan(whole).regions[0]!;
-    for (const each of region.managed)
-      expect(wayTo({ resource: { as: 'managed', plan: each } }).arns, each.is).toHaveLength(arnsOf(region, each).length);
+    const [own, given] = [whole, existing].map((architecture) =>
+      resourcesOf(architecture)
+        .values<{ policy: { Statement: { Action: string[]; Resource: string | string[] }[] } }>('module.web.aws_iam_role_policy')
+        .flatMap(({ policy }) => policy.Statement)
+        // A built database has an ARN for each of its instances.
+        .filter(({ Action }) => !Action.includes('rds-db:connect'))
+        .map(({ Action, Resource }) => `${String(Action)}: ${[Resource].flat().length}`),
+    );
+    expect(own).toContainEqual(expect.stringMatching(/^kafka-cluster:.*: 3$/));
+    expect(given).toEqual(own);
   });
 
-  test.each([
-    ['a flat folder of Terraform', 'terraform', FLAT_LAYOUT],
-    ['the CDK', 'cdk', {}],
-  ] as const)('that %s has built, and cannot release, is a loss', async (_, tool, decisions) => {
+  test('that the CDK has built, and cannot release, is a loss', async () => {
     const marked = await shop('existing: on', 'existing: on');
-    const second = exportArchitecture(marked, tool, manifestOf(exportArchitecture(await shop(''), tool, null, decisions)));
-    expect(second.losses).toMatchObject([{ component: 'db', migration: expect.stringMatching(/state rm|retain\(\)/) as string }]);
+    const second = exportArchitecture(marked, 'cdk', manifestOf(exportArchitecture(await shop(''), 'cdk')));
+    expect(second.losses).toMatchObject([{ component: 'db', migration: expect.stringContaining('retain()') as string }]);
     expect(second.warnings.filter(({ message }) => message.includes('deletes')).map(({ component }) => component)).toEqual(['api']);
-    const third = exportArchitecture(marked, tool, manifestOf(second));
+    const third = exportArchitecture(marked, 'cdk', manifestOf(second));
     expect([third.losses, third.warnings]).toEqual([second.losses, []]);
   });
 
@@ -146,10 +150,7 @@ describe('An existing component', () => {
       const components = all.components.map((each) =>
         each === marked ? { ...each, properties: copyTable({ ...each.properties, existing: true }) } : each,
       );
-      const text = textOf(
-        exportArchitecture({ ...all, components }, 'terraform', null, { terraform: { layout: 'modules', expose: ['*'] } }),
-        '.tf',
-      );
+      const text = textOf(exportArchitecture({ ...all, components }, 'terraform', null, { terraform: { expose: ['*'] } }), '.tf');
       const missing = [...text.matchAll(/\b(aws_\w+|var|module)\.([\w-]+)/g)].filter(
         ([, type, label]) => !text.includes(`${{ var: 'variable', module: 'module' }[type!] ?? `"${type}"`} "${label}"`),
       );

@@ -5,7 +5,6 @@ import { gapsOf } from '../../../../../src/catalogue/aws-plan/tracing/gaps.js';
 import type { ManagedPlan } from '../../../../../src/catalogue/aws-resources/managed-services.js';
 import type { Plan } from '../../../../../src/catalogue/aws-resources/plan.js';
 import { RECORD_PATHS, RECORD_TEMPLATE } from '../../../../../src/catalogue/aws-plan/bucket-records.js';
-import { correctedDefaultsIn } from '../../../../../src/features/export/edits/settings/corrected-defaults.js';
 import { exportArchitecture } from '../../../../../src/features/export/index.js';
 import { fieldsOf, isOwnResult } from '../../../../../src/features/export/programs/stand-in/program/consumer.js';
 import { design } from '../../design.js';
@@ -13,13 +12,6 @@ import { notesOf, only, planned } from '../../planned.js';
 
 function first<Is extends ManagedPlan['is']>(of: Plan, is: Is): Extract<ManagedPlan, { is: Is }> {
   return only(of).managed.find((each) => each.is === is) as Extract<ManagedPlan, { is: Is }>;
-}
-
-/** The second export over a folder of version 0.5.0. */
-async function upgraded(text: string): Promise<Plan> {
-  const { kept } = await planned(text);
-  const behaviour = correctedDefaultsIn({ ...kept, written: '0.5.0 0' }, 'cdk');
-  return plan(await design(text), plan(await design(text), { ...kept, behaviour }).kept);
 }
 
 async function exported(text: string, target: 'terraform' | 'cdk'): Promise<string> {
@@ -33,14 +25,12 @@ describe('The functions of a gateway', () => {
   const api = (properties: string): string => `users u { rate: 1/s } api_gateway gw { ${properties} } function f flow x { u -> gw -> f }`;
 
   test.each([
-    ['', '2.0', '2.0'],
-    ['api_type: rest', '1.0', '2.0'],
-    ['payload_format: v1', '1.0', '1.0'],
-    ['api_type: rest  payload_format: v2', '2.0', '2.0'],
-  ])('with "%s" get the format %s, and %s in an earlier folder', async (properties, fresh, earlier) => {
-    const plans = [await planned(api(properties)), await upgraded(api(properties))];
-    expect(plans.map((each) => first(each, 'gateway').payloadFormat)).toEqual([fresh, earlier]);
-    expect(notesOf(plans[1]!, 'gw').includes('`gw.payload_format=v2`')).toBe(fresh !== earlier);
+    ['', '2.0'],
+    ['api_type: rest', '1.0'],
+    ['payload_format: v1', '1.0'],
+    ['api_type: rest  payload_format: v2', '2.0'],
+  ])('with "%s" get the format %s', async (properties, format) => {
+    expect(first(await planned(api(properties)), 'gateway').payloadFormat).toBe(format);
   });
 
   test('have the format in both targets', async () => {
@@ -67,12 +57,11 @@ describe('The events of a bucket', () => {
   });
 
   test.each([
-    ['', true, false],
-    ['envelope: on', false, false],
-    ['envelope: off', true, true],
-  ])('with "%s" are records: %s, and in an earlier folder: %s', async (options, fresh, earlier) => {
-    const plans = [await planned(uploads(options)), await upgraded(uploads(options))];
-    expect(plans.map((each) => first(each, 'bucket').events?.[0]?.sendsRecords)).toEqual([fresh, earlier]);
+    ['', true],
+    ['envelope: on', false],
+    ['envelope: off', true],
+  ])('with "%s" are records: %s', async (options, sendsRecords) => {
+    expect(first(await planned(uploads(options)), 'bucket').events?.[0]?.sendsRecords).toBe(sendsRecords);
   });
 
   test('become the notification of S3', () => {

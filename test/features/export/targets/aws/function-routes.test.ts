@@ -3,10 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { blockingOf } from '../../../../../src/features/export/judgement/differences/consequence.js';
 import { withDifferences } from '../../../../../src/features/export/judgement/differences/index.js';
-import { draftOf, reconcile, type Decisions, type ExportTarget } from '../../../../../src/features/export/index.js';
+import { draftOf, reconcile, type Exported, type ExportTarget } from '../../../../../src/features/export/index.js';
 import { withTexts } from '../../../../../src/features/export/folder/manifest.js';
-import { design, FLAT_LAYOUT } from '../../design.js';
+import { design } from '../../design.js';
 import { notesOf, planned } from '../../planned.js';
+import { built } from '../../built/index.js';
 
 const PARTS = `region us "us-west-2" { api_gateway gateway  function purge  function status  key_value_store table { engine: dynamodb } }
 users writers { rate: 5/s }\n`;
@@ -59,45 +60,38 @@ function ofHttpRoutes(text: string): Rule[] {
 }
 
 interface Form {
-  readonly target: ExportTarget;
-  readonly decisions?: Decisions;
-  readonly file: (entry: string) => string;
+  /** The text with the rules of an entry. */
+  readonly text: (exported: Exported, entry: string) => string;
   readonly rules: (text: string) => Rule[];
 }
 
+const fileOf = ({ files }: Exported, end: string): string => files.find(({ path }) => path.endsWith(end))?.text ?? '';
+
 const FORMS = {
-  modules: {
-    target: 'terraform',
-    file: () => 'main.tf',
-    rules: (text) => [...text.matchAll(/request += "(.+?)",?\s+target += "(\w+)"/g)].map(([, key, to]) => ofRouteKey(key, to)),
-  },
-  flat: {
-    target: 'terraform',
-    decisions: FLAT_LAYOUT,
-    file: () => 'edge.tf',
+  terraform: {
+    text: (exported) => built(exported).text('aws_apigatewayv2_route'),
     rules: (text) =>
-      [...text.matchAll(/route_key += "(.+)"\s+target .*integration\.gateway_(\w+)\./g)].map(([, key, to]) => ofRouteKey(key, to)),
+      [...text.matchAll(/route_key += "(.+)"\s+target .*integration\.\w+\["(\w+)"\]/g)].map(([, key, to]) => ofRouteKey(key, to)),
   },
   cdk: {
-    target: 'cdk',
-    file: () => 'app-stack.ts',
+    text: (exported) => fileOf(exported, 'app-stack.ts'),
     rules: (text) =>
       [...text.matchAll(/name: 'Gateway(\w+)',\s+routeKeys: \{((?:[^'}]|'[^']*')*)/g)].flatMap(([, to, keys]) =>
         [...keys.matchAll(/'(.+?)'/g)].map(([, key]) => ofRouteKey(key, to.toLowerCase())),
       ),
   },
-  compose: { target: 'compose', file: (entry) => `haproxy/${entry}.cfg`, rules: ofHaproxy },
-  kubernetes: { target: 'kubernetes', file: (entry) => `${entry}.yaml`, rules: ofHttpRoutes },
-} satisfies Record<string, Form>;
+  compose: { text: (exported, entry) => fileOf(exported, `haproxy/${entry}.cfg`), rules: ofHaproxy },
+  kubernetes: { text: (exported, entry) => fileOf(exported, `${entry}.yaml`), rules: ofHttpRoutes },
+} satisfies Partial<Record<ExportTarget, Form>>;
 
 type Name = keyof typeof FORMS;
 
 async function exportOf(text: string, name: Name, previous: string | null = null) {
-  const { target, decisions = {}, file, rules }: Form = FORMS[name];
+  const form: Form = FORMS[name];
   const architecture = await design(text);
-  const exported = withDifferences(architecture, draftOf(architecture, target, previous, decisions));
+  const exported = withDifferences(architecture, draftOf(architecture, name, previous));
   const { manifest } = reconcile(exported.files, null, new Map(), { kept: exported.kept });
-  const textOf = (entry: string): string => exported.files.find(({ path }) => path.endsWith(file(entry)))?.text ?? '';
+  const textOf = (entry: string): string => form.text(exported, entry);
   return {
     ...exported,
     textOf,
@@ -106,14 +100,12 @@ async function exportOf(text: string, name: Name, previous: string | null = null
     answers: (requests: readonly string[], entry = 'gateway'): string[] =>
       requests.map((request) => {
         const [method, path] = request.split(' ');
-        const all = rules(textOf(entry));
+        const all = form.rules(textOf(entry));
         const rule = all.find(([wanted = method, pattern]) => wanted === method && pattern?.test(path)) ?? all.find((each) => !each[1]);
         return rule?.[2] ?? '404';
       }),
   };
 }
-
-const asReleased = (manifest: string): string => manifest.replace(/(?<="written": ?")\S+/, '0.5.0');
 
 const REQUESTS = ['DELETE /cart', 'GET /cart', 'GET /favicon.ico', 'GET /', 'OPTIONS /cart', 'DELETE /cart/1'];
 const CLOSED = ['purge', 'status', '404', '404', '404', '404'];
@@ -164,29 +156,6 @@ describe.each(Object.keys(FORMS) as Name[])('A function in %s', (name) => {
     expect(answers(['DELETE /@me', 'GET /a', 'GET /cart'])).toEqual(['404', '404', 'status']);
     expect(blocking.join()).toContain('`clear` get 404 instead of reaching `purge`');
   });
-
-  test('gets only its routes in an earlier folder too, which says so once', async () => {
-    const { manifest } = await exportOf(CART, name);
-    const listed = manifest
-      .replace(/"behaviour": ?\[/, '$&"gateway.unmatched=function",\n')
-      .replace(/"contract": ?\[/, '$&"purge=unmatched",\n');
-    const said = ({ warnings }: Awaited<ReturnType<typeof exportOf>>): string[] =>
-      warnings.flatMap(({ message }) => /`(\w+)` now gets only the requests.*`route: "\/\*"`/.exec(message)?.[1] ?? []);
-    for (const earlier of [asReleased(manifest), listed]) {
-      const first = await exportOf(CART, name, earlier);
-      const second = await exportOf(CART, name, first.manifest);
-      expect([first.answers(REQUESTS), first.blocking, said(first)]).toEqual([CLOSED, [], ['purge']]);
-      expect([said(second), second.files]).toEqual([[], first.files]);
-      expect(first.manifest).not.toMatch(/unmatched=|=unmatched/);
-    }
-    const open = await exportOf(CART + flow('rest', '/*', 'gateway -> purge'), name, listed);
-    expect([open.answers(REQUESTS), said(open)]).toEqual([['purge', 'status', 'purge', 'purge', 'purge', 'purge'], []]);
-  });
-
-  test('without a route changes nothing in a folder of 0.5.0', async () => {
-    const text = PARTS + flow('get', null, 'gateway -> status');
-    expect((await exportOf(text, name, asReleased((await exportOf(text, name)).manifest))).consequences).toEqual([]);
-  });
 });
 
 describe.each(['compose', 'kubernetes'] as const)('In %s', (name) => {
@@ -211,7 +180,7 @@ test.each(Object.keys(FORMS) as Name[])('A CDN before the gateway in %s opens no
 });
 
 test('A function without a route warns when it gets the requests that other routes exclude', async () => {
-  const { warnings } = await exportOf(CART.replace('route: "DELETE /cart"', ''), 'modules');
+  const { warnings } = await exportOf(CART.replace('route: "DELETE /cart"', ''), 'terraform');
   expect(warnings.map(({ message }) => message).join()).toContain('`purge` runs for every request that no rule selects');
 });
 

@@ -20,11 +20,13 @@ const DESIGN = `
   expect p99(look) < 250ms
   expect availability(look) >= 99.9%`;
 
+const EXPOSED = { terraform: { expose: ['tags', 'log_retention_days'] } };
+
 const files = async (target: 'terraform' | 'cdk', text = DESIGN): Promise<Map<string, string>> =>
-  new Map(exportArchitecture(await design(text), target).files.map((file) => [file.path, file.text]));
+  new Map(exportArchitecture(await design(text), target, null, EXPOSED).files.map((file) => [file.path, file.text]));
 
 const resources = async (text = DESIGN, variables = {}): Promise<Built> =>
-  built(exportArchitecture(await design(text), 'terraform'), variables);
+  built(exportArchitecture(await design(text), 'terraform', null, EXPOSED), variables);
 
 /** A statement of the policy of a resource, as JSON. */
 function statementOf(all: Built, address: string, sid: string): string {
@@ -77,7 +79,7 @@ describe('Terraform', async () => {
   });
 
   test('prints an empty block on one line', async () => {
-    expect((await files('terraform')).get('security.tf')).toContain('data "aws_caller_identity" "current" {}\n');
+    expect((await files('terraform')).get('modules/shared/main.tf')).toContain('data "aws_caller_identity" "current" {}\n');
   });
 });
 
@@ -171,9 +173,9 @@ test('The README lists the required quotas and settings of the account', async (
 
 /** Settings whose AWS default does not match the design, although the deployment succeeds. */
 describe('Unsuitable defaults of AWS are overridden', () => {
-  const of = async (text: string): Promise<{ terraform: string; cdk: string }> => {
+  const of = async (text: string, variables = {}): Promise<{ terraform: string; cdk: string }> => {
     const all = async (target: 'terraform' | 'cdk'): Promise<string> =>
-      builtText(exportArchitecture(await design(text), target), { secrets_version: 7 });
+      builtText(exportArchitecture(await design(text), target), variables);
     return { terraform: await all('terraform'), cdk: await all('cdk') };
   };
 
@@ -192,8 +194,11 @@ describe('Unsuitable defaults of AWS are overridden', () => {
   });
 
   test('AWS does not rotate passwords by itself, and a rotation restarts the tasks', async () => {
-    const { terraform, cdk } = await of(`region home "eu-west-1" {} app_server a { in: home } app_server b { in: home }
-      sql_database d { in: home } document_database m { in: home } a -> d a -> m`);
+    const { terraform, cdk } = await of(
+      `region home "eu-west-1" {} app_server a { in: home } app_server b { in: home }
+      sql_database d { in: home } document_database m { in: home } a -> d a -> m`,
+      { secrets_version: 7 },
+    );
     expect(terraform).not.toContain('manage_master_user_password');
     expect(cdk).not.toContain('manageMasterUserPassword');
     expect(terraform.match(/ master_password_wo | password_wo /g)).toHaveLength(2);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { fixedItems } from '../../../../../src/catalogue/aws-plan/fixed-items.js';
-import { inGivenNetwork } from '../../../../../src/catalogue/aws-plan/network-needs.js';
 import { plan } from '../../../../../src/catalogue/aws-plan/plan.js';
-import { terraformModule } from '../../../../../src/features/export/targets/terraform/index.js';
 import { design } from '../../design.js';
 import { solved } from '../../../../catalogue/kinds/design.js';
+import { exportArchitecture } from '../../../../../src/features/export/index.js';
+import { built } from '../../built/index.js';
 
 const API = 'users u { rate: 5/s } api_gateway g function f  u -> g -> f';
 
@@ -36,22 +36,11 @@ test('A store that no function calls has a VPC without NAT gateways', async () =
   expect(plan(await design(`${API}\nsql_database x`)).regions).toMatchObject([{ vpc: 'optional', hasNat: false, access: [] }]);
 });
 
-test('A folder of version 0.2 keeps its function in its VPC until the entries are deleted', async () => {
-  const architecture = await design(API);
-  const { networks: _, ...released } = plan(architecture).kept;
-  const { regions, notes, kept } = plan(architecture, plan(architecture, released).kept);
-  expect(regions).toMatchObject([{ vpc: 'own', hasNat: true }]);
-  expect(notes.map(({ message }) => message).join()).toContain('delete `f=vpc`');
-  const networks = kept.networks!.filter((entry) => entry !== 'f=vpc');
-  expect(plan(architecture, { ...kept, networks }).regions).toMatchObject([{ vpc: 'own', hasNat: false }]);
-  expect(plan(architecture, { ...kept, networks: [] }).regions).toMatchObject([{ vpc: 'none' }]);
-});
-
-test('A module in a given network requires the VPC, and refers to no part of its own', async () => {
-  const planned = inGivenNetwork(plan(await design('users u { rate: 5/s } load_balancer b app_server a  u -> b -> a')));
-  const { files } = terraformModule(planned, '', { retained: [], places: [], providers: [], paths: [] });
-  expect(files.map(({ text }) => text).join()).not.toMatch(/(?<!data\.|data ")aws_(?:vpc\b|subnet|route|nat|internet)/);
-  expect(files.find(({ path }) => path === 'terraform.tfvars.example')?.text).toContain('public_subnet_ids');
+test('An export into a given network requires the VPC, and builds no part of its own', async () => {
+  const architecture = await design('users u { rate: 5/s } load_balancer b app_server a  u -> b -> a');
+  const exported = exportArchitecture(architecture, 'terraform', null, { terraform: { vpc: 'existing' } });
+  expect(built(exported).text()).not.toMatch(/(?<!data\.)aws_(?:vpc\b|subnet|route|nat|internet)/);
+  expect(exported.files.find(({ path }) => path === 'terraform.tfvars.example')?.text).toContain('public_subnet_ids');
 });
 
 test('A system and its owner are tags, unless the component has its own', async () => {

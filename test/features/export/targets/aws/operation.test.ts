@@ -10,9 +10,12 @@ interface Exports {
 }
 
 /** Exports a design with Terraform and the CDK. */
-async function exported(text: string): Promise<Exports> {
+async function exported(text: string, expose: string[] = []): Promise<Exports> {
   const architecture = await design(text);
-  const both = { terraform: exportArchitecture(architecture, 'terraform'), cdk: exportArchitecture(architecture, 'cdk') };
+  const both = {
+    terraform: exportArchitecture(architecture, 'terraform', null, { terraform: { expose } }),
+    cdk: exportArchitecture(architecture, 'cdk'),
+  };
   const all = new Map<string, string>(
     Object.entries(both).flatMap(([target, { files }]) => files.map((file) => [`${target}/${file.path}`, file.text] as const)),
   );
@@ -190,6 +193,7 @@ test('A caller can log in only to the databases that it calls, as a user with it
 test('Both exports have outputs for pipelines, and Terraform has all addresses', async () => {
   const file = await exported(
     'region home "eu-west-1" {} sql_database db { in: home } cache c { in: home } app_server a { in: home } a -> db: read a -> c: read',
+    ['outbound_addresses', 'cluster_name', 'db_addresses'],
   );
   for (const name of ['outbound_addresses', 'cluster_name', 'db_addresses', 'c_address'])
     expect(file('terraform/outputs.tf')).toContain(`output "${name}"`);

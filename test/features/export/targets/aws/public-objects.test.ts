@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { gapsOf } from '../../../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { exportArchitecture } from '../../../../../src/features/export/index.js';
 import { built } from '../../built/index.js';
-import { design, FLAT, FLAT_LAYOUT } from '../../design.js';
+import { design } from '../../design.js';
 import { notesOf, only, planned } from '../../planned.js';
 
 const site = (bucket: string, call = 'read'): string => `
@@ -23,12 +23,9 @@ test.each([
   expect(gapsOf(await design(source), await planned(source)).map(({ cause }) => cause)).toEqual(causes);
 });
 
-test.each([
-  ['modules', null, {}],
-  ['flat', FLAT, FLAT_LAYOUT],
-])('Terraform with the layout %s opens only the bucket that says so', async (_, manifest, layout) => {
+test('Terraform opens only the bucket that says so', async () => {
   const partsOf = async (bucket: string) => {
-    const resources = built(exportArchitecture(await design(site(bucket)), 'terraform', manifest, layout)).resources();
+    const resources = built(exportArchitecture(await design(site(bucket)), 'terraform')).resources();
     const part = (name: string) =>
       resources.find(({ type, address }) => type === `aws_s3_bucket_${name}` && address.includes('media'))?.values;
     const { Statement } = JSON.parse(part('policy')?.policy as string) as { Statement: { Effect: string }[] };

@@ -74,12 +74,6 @@ test.each(['file_storage x {', 'wide_column_database x {', 'key_value_store x { 
     const first = plan(written);
     const stores = storesIn(first, 'terraform');
     expect(plan(written, { ...first.kept, stores }).regions).toEqual(first.regions);
-    const released = plan(written, { ...first.kept, stores: stores.map((each) => ({ ...each, settings: {} })) });
-    const oldest = plan(written, { ...first.kept, extras: undefined });
-    for (const each of [released, oldest]) {
-      expect(resourcesIn(each).get('west.x')).not.toHaveProperty('follows');
-      expect(each.notes).toContainEqual(expect.objectContaining({ warning: 'action', message: expect.stringContaining('gets no data') }));
-    }
   },
 );
 

@@ -56,11 +56,10 @@ test('forwarded writes of two programs to two databases need each rule once', as
 
 describe('A deployment after the takeover', () => {
   test.each([
-    ['modules', 'load_balancer', 'pilot_light', 'secondary'],
-    ['flat', 'load_balancer', 'pilot_light', 'secondary'],
-    ['modules', 'api_gateway', 'active_active', 'west'],
-  ] as const)('has no record of the failed region in the %s layout, for a %s in %s', async (layout, entry, strategy, surviving) => {
-    const exported = exportArchitecture(await design(named(entry, undefined, strategy)), 'terraform', null, { terraform: { layout } });
+    ['load_balancer', 'pilot_light', 'secondary'],
+    ['api_gateway', 'active_active', 'west'],
+  ] as const)('has no record of the failed region for a %s in %s', async (entry, strategy, surviving) => {
+    const exported = exportArchitecture(await design(named(entry, undefined, strategy)), 'terraform');
     const identifiersIf = (west_takes_over: boolean): unknown[] =>
       built(exported, { west_takes_over })
         .values('aws_route53_record')

@@ -2,9 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { cacheBehaviours } from '../../../../../src/catalogue/aws-resources/cache-behaviours.js';
 import type { Plan } from '../../../../../src/catalogue/aws-resources/plan.js';
 import { draftOf, reconcile, type ExportTarget } from '../../../../../src/features/export/index.js';
-import { design, FLAT } from '../../design.js';
+import { design } from '../../design.js';
 import { notesOf, only, planned } from '../../planned.js';
 import { CLAIMS, FRONT, RENTALS, VACANCIES } from '../../programs/web-applications.js';
+import { built } from '../../built/index.js';
 
 const cdnOf = (plan: Plan) => only(plan).managed.find((each) => each.is === 'cdn')!;
 
@@ -22,8 +23,6 @@ async function exportOf(text: string, target: ExportTarget, previous: string | n
   const code = exported.files.map((file) => file.text.replace(/\s+/g, ' ')).join('\n');
   return { ...exported, plan: plan!, manifest, code };
 }
-
-const asReleased = (manifest: string): string => manifest.replace(/(?<="written": ")\S+/, '0.3.0');
 
 describe('A CDN', () => {
   const OF_FRONT = ['/static/* files cached', '/products/* entry cached host', '* entry host'];
@@ -63,33 +62,34 @@ describe('A CDN', () => {
     expect(notesOf(await planned(cached.replace('/products/:id', '/*')), 'edge')).toContain('also caches paths that no flow names');
   });
 
-  test.each([
-    [
-      'terraform',
-      null,
-      /default_origin = "entry".*viewer_host = true,? dynamic = true.*"\/products\/\*",? origin = "entry",? cached = true/,
-    ],
-    ['terraform', FLAT, /default_cache_behavior \{ target_origin_id = "entry"[^}]*"POST"[^}]*"4135ea2d-[^}]*"216adef6-/],
-    ['cdk', null, /origins: \[ \{[^}]*viewerHost: true, token: [^,]+, cachedPaths: \['\/products\/\*'\]/],
-  ] as const)('is printed for %s (%#)', async (target, previous, pattern) => {
-    expect((await exportOf(FRONT, target, previous)).code).toMatch(pattern);
+  test('passes other paths to its server uncached, with all methods, in Terraform', async () => {
+    expect(built(await exportOf(FRONT, 'terraform')).values('aws_cloudfront_distribution')).toMatchObject([
+      {
+        default_cache_behavior: [
+          {
+            target_origin_id: 'entry',
+            allowed_methods: expect.arrayContaining(['POST']),
+            // These are the policies CachingDisabled and AllViewer of AWS.
+            cache_policy_id: expect.stringMatching(/^4135ea2d-/),
+            origin_request_policy_id: expect.stringMatching(/^216adef6-/),
+          },
+        ],
+        ordered_cache_behavior: expect.arrayContaining([
+          expect.objectContaining({
+            path_pattern: '/products/*',
+            target_origin_id: 'entry',
+            cache_policy_id: expect.stringContaining('aws_cloudfront_cache_policy'),
+          }),
+        ]),
+      },
+    ]);
   });
 
-  test.each(['terraform', 'cdk'] as const)(
-    'in an earlier folder of %s keeps its default origin and its host, and caches only its routes',
-    async (target) => {
-      const first = await exportOf(FRONT, target, asReleased((await exportOf(FRONT, target)).manifest));
-      const second = await exportOf(FRONT, target, first.manifest);
-      for (const { plan, warnings } of [first, second]) {
-        expect(behavioursOf(plan)).toEqual(['/products/* entry cached', '/orders entry', '* files cached']);
-        expect(warnings.filter(({ warning }) => warning === 'inherited')).toHaveLength(2);
-      }
-      const said = [first, second].map(({ warnings }) => warnings.some(({ message }) => message.includes('no longer caches the paths')));
-      expect(said).toEqual([true, false]);
-      const cleared = second.manifest.replace(/(?<="behaviour": \[)[^\]]*/, '');
-      expect(behavioursOf((await exportOf(FRONT, target, cleared)).plan)).toEqual(OF_FRONT);
-    },
-  );
+  test('has the same origin in the CDK', async () => {
+    expect((await exportOf(FRONT, 'cdk')).code).toMatch(
+      /origins: \[ \{[^}]*viewerHost: true, token: [^,]+, cachedPaths: \['\/products\/\*'\]/,
+    );
+  });
 });
 
 describe('The default target', () => {
@@ -97,14 +97,14 @@ describe('The default target', () => {
     flow manage { route: "/admin/*"  u -> entry -> admin }  flow buy { route: "POST /orders"  u -> entry -> shop }`;
 
   test.each(['terraform', 'compose', 'kubernetes'] as const)(
-    'in %s is the first declared server, except in an earlier folder',
+    'in %s is the first declared server, also at the second export',
     async (target) => {
       const hasRuleOfShop = ({ files }: Awaited<ReturnType<typeof exportOf>>): boolean =>
         files.some(({ path, text }) => /\.(?:tf|cfg|yaml)$/.test(path) && text.includes('/orders'));
       const fresh = await exportOf(SERVERS, target);
-      const upgraded = await exportOf(SERVERS, target, asReleased(fresh.manifest));
-      const again = [await exportOf(SERVERS, target, fresh.manifest), await exportOf(SERVERS, target, upgraded.manifest)];
-      expect([fresh, upgraded, ...again].map(hasRuleOfShop)).toEqual([false, true, false, true]);
+      expect([fresh, await exportOf(SERVERS, target, fresh.manifest)].map(hasRuleOfShop)).toEqual([false, false]);
+      const swapped = SERVERS.replace('app_server shop  app_server admin', 'app_server admin  app_server shop');
+      expect(hasRuleOfShop(await exportOf(swapped, target))).toBe(true);
     },
   );
 

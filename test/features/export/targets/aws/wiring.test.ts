@@ -1,4 +1,4 @@
-/** Connections that must work after the first deployment, and that the folder of an earlier version leaves to its owner. */
+/** Connections that must work after the first deployment. */
 import { describe, expect, test } from 'vitest';
 import { gapsOf } from '../../../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { plan } from '../../../../../src/catalogue/aws-plan/plan.js';
@@ -7,7 +7,7 @@ import type { Plan } from '../../../../../src/catalogue/aws-resources/plan.js';
 import { storesIn } from '../../../../../src/features/export/edits/stores.js';
 import { preflightRoutes } from '../../../../../src/catalogue/aws-plan/listener-rules.js';
 import { design } from '../../design.js';
-import { notesOf, only, planned } from '../../planned.js';
+import { only, planned } from '../../planned.js';
 
 function first<Is extends ManagedPlan['is']>(of: Plan, is: Is): Extract<ManagedPlan, { is: Is }> {
   return only(of).managed.find((each) => each.is === is) as Extract<ManagedPlan, { is: Is }>;
@@ -15,20 +15,13 @@ function first<Is extends ManagedPlan['is']>(of: Plan, is: Is): Extract<ManagedP
 
 const again = async (text: string, last: Plan): Promise<Plan> => plan(await design(text), { ...last.kept, stores: storesIn(last, 'cdk') });
 
-/** The second export over the folder of a release. */
-async function upgraded(text: string): Promise<Plan> {
-  const last = await planned(text);
-  const { types: _, ...kept } = last.kept;
-  return again(text, plan(await design(text), { ...kept, stores: storesIn(last, 'cdk').map((each) => ({ ...each, settings: {} })) }));
-}
-
 const stepsOf = ({ notes }: Plan): string[] => notes.flatMap(({ component, warning }) => (warning === 'step' ? component : []));
 
-test('OpenSearch needs mapped roles only where an earlier version enabled them', async () => {
+test('OpenSearch needs no mapped roles', async () => {
   const text = 'app_server api {} search_engine docs { engine: opensearch } api -> docs';
-  const plans = [await planned(text), await again(text, await planned(text)), await upgraded(text)];
-  expect(plans.map((each) => first(each, 'search').mapsRoles)).toEqual([false, false, true]);
-  expect(plans.map(stepsOf)).toEqual([[], [], ['docs']]);
+  const plans = [await planned(text), await again(text, await planned(text))];
+  expect(plans.map((each) => first(each, 'search').mapsRoles)).toEqual([false, false]);
+  expect(plans.map(stepsOf)).toEqual([[], []]);
 });
 
 describe('A load balancer behind CloudFront', () => {
@@ -47,10 +40,6 @@ describe('A load balancer behind CloudFront', () => {
   test('needs a step without a domain', async () => {
     expect(stepsOf(await planned(SITE))).toEqual(['entry']);
   });
-
-  test('keeps the certificate of an earlier folder', async () => {
-    expect(only(await upgraded(NAMED)).balancers[0]!.certificate).toEqual({ from: 'given' });
-  });
 });
 
 describe('Preflights', () => {
@@ -64,10 +53,6 @@ describe('Preflights', () => {
 
   test.each(['public: off', 'authentication: session', 'authentication: oidc public: off'])('have none with "%s"', async (properties) => {
     expect(preflightRoutes(first(await planned(api(properties)), 'gateway'))).toEqual([]);
-  });
-
-  test('stay closed in an earlier folder', async () => {
-    expect(notesOf(await upgraded(api('authentication: oidc')), 'gw')).toContain('`gw.wiring=manual`');
   });
 });
 
@@ -91,10 +76,6 @@ describe('A bucket', () => {
   test.each(['read  media ~> f', 'write  media -> f', 'write  media ~> w'])('breaks the flow with %s', async (rest) => {
     const architecture = await design(uploads(rest));
     expect(gapsOf(architecture, plan(architecture))).toMatchObject([{ component: 'media' }]);
-  });
-
-  test('of an earlier folder keeps the notifications of its owner', async () => {
-    expect(first(await upgraded(uploads('write  media ~> f')), 'bucket').events).toBeUndefined();
   });
 });
 

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { CdkSettings } from '../../../../../src/model/cdk-settings.js';
 import { draftOf, type Exported } from '../../../../../src/features/export/index.js';
 import { design } from '../../design.js';
-import { manifestOf } from '../../edits/rounds.js';
 import { shop } from '../../planned.js';
 import { nearestConfiguration, type Configuration } from '../../../../../src/features/checks/configuration.js';
+import { manifestOf } from '../../manifest.js';
 
 const architecture = await design(shop({}));
 const exported = (cdk: CdkSettings, last?: Exported): Exported =>
