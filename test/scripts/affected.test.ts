@@ -25,6 +25,7 @@ const IMPORTS = {
   'test/base/sums.test.ts': ['src/base/sums.ts'],
   'test/features/risks/row.test.ts': ['src/features/risks/rows/row.ts', 'test/support/examples.ts'],
   'test/features/export/print.test.ts': ['src/features/export/print.ts'],
+  'test/features/export/folder/merge.test.ts': [],
   'test/hosts/cli/process.test.ts': ['test/support/built.ts'],
   'test/corpus/gate.test.ts': ['src/features/risks/rows/row.ts'],
   'test/export-tools/apply.test.ts': [],
@@ -52,7 +53,8 @@ test.each([
   ['src/base/sums.ts', ['sums'], ['row', 'process', 'gate'], []],
   ['src/features/risks/rows/row.ts', ['row'], ['process', 'gate'], ['reports', 'first-fix', 'weaken']],
   ['src/features/risks/rows/deleted.ts', ['row'], ['process', 'gate'], ['reports', 'first-fix', 'weaken']],
-  ['src/features/export/library/cache.tf', ['print'], ['process', 'apply'], ['exports']],
+  ['src/features/export/library/cache.tf', ['print', 'merge'], ['process', 'apply'], ['exports']],
+  ['src/features/export/folder/merge.ts', ['print', 'merge'], ['process', 'apply'], ['exports']],
   ['src/ui/panels/panel.ts', [], ['process', 'panel'], []],
   ['src/features/risks/README.md', [], [], []],
   ['docs/sums.md', [], ['print'], []],
@@ -68,7 +70,7 @@ test.each([
 
 test('two changes select each test and suite once', () => {
   expect(selected('src/features/fixes/search.ts', 'src/features/risks/rows/row.ts', 'test/features/risks/row.test.ts')).toEqual([
-    ['row', 'print'],
+    ['row', 'print', 'merge'],
     ['process', 'gate'],
     ['promises', 'first-fix', 'weaken', 'reports'],
   ]);

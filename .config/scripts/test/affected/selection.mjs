@@ -8,6 +8,8 @@ const OF_ALL = /^(?:\.config\/(?:vitest|scripts\/(?:build|generate|kernel|test)\
 const OF_PRODUCT = /^(?:src|language)\//;
 /** A test that imports this module runs a built program, and so any part of the product. */
 const BUILT = 'test/support/built.ts';
+/** Most tests in this folder write whole exports, so they are beside each part of the export. */
+const EXPORT_TESTS = 'test/features/export';
 
 /** The folders around a file, the nearest first. */
 function foldersOf(file) {
@@ -35,6 +37,7 @@ function readersOf(file, graph, textOf) {
 /** The tests in the folder that mirrors a source file, or in the nearest such folder above it. */
 function testsBeside(file, tests) {
   const folders = foldersOf(`test/${file.replace(/^src\//, '')}`).slice(0, -1);
+  if (folders.includes(EXPORT_TESTS)) return tests.filter((test) => isInside(test, EXPORT_TESTS));
   const nearest = folders.find((folder) => tests.some((test) => isInside(test, folder)));
   return tests.filter((test) => nearest !== undefined && isInside(test, nearest));
 }
