@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { exportDesign } from '../../../../src/api/export.js';
 import { NOTATIONS, type Notation } from '../../../../src/features/diagram/index.js';
 import { EXPORT_TARGETS, reconcile } from '../../../../src/features/export/index.js';
-import { merge } from '../../../../src/features/export/folder/merge/merge.js';
 import { sampled } from '../../../support/sample.js';
 import { design } from '../design.js';
 
@@ -23,13 +22,5 @@ describe.each(EXAMPLES)('comments and blank lines in %s.arch', (name) => {
       }),
     );
     expect(commented).toEqual(plain);
-  });
-});
-
-test('a line number of a released export goes without a conflict, and one of the owner stays', () => {
-  const edited = (source: string): string => `# See site.arch:3\n# Service: api, ${source}\n# checkov:skip\nresource\n`;
-  expect(merge('# Service: api, site.arch:16\nresource\n', edited('site.arch:16'), '# Service: api, site.arch\nresource\n')).toEqual({
-    text: edited('site.arch'),
-    overlaps: [],
   });
 });

@@ -3,7 +3,7 @@ import { everyAlignment } from './alignment.js';
 import type { ExportFile } from '../../output/files.js';
 import { lineDigestsOf, restoreLines } from './line-digests.js';
 import { digest, type WrittenFile } from '../manifest.js';
-import { recoverBase } from './merge.js';
+import { searchBase } from './base-search.js';
 
 /** Returns the entry of the manifest from which a later export gets the base of its merge. */
 export function entryOf({ text, isLibrary }: ExportFile): WrittenFile {
@@ -20,6 +20,6 @@ export function unstoredBase({ sha256, lineDigests }: WrittenFile, edited: strin
 /** A search that fails hashes megabytes, and an export compares each file before and after it locks the folder. */
 const searchedBase = memoise(
   (sha256: string, edited: string, exported: string) => JSON.stringify([sha256, edited, exported]),
-  (sha256, edited, exported) => recoverBase(edited, exported, (each) => digest(each) === sha256),
+  (sha256, edited, exported) => searchBase(edited, exported, (each) => digest(each) === sha256),
   128,
 );
