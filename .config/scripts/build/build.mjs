@@ -47,6 +47,19 @@ const lazyBuiltins = {
     });
   },
 };
+/** Delays the loading of `fast-wrap-ansi` until a line is too long. Its `Intl.Segmenter` takes 20 ms to start. */
+const lazyWrapping = {
+  name: 'lazy-wrapping',
+  setup: (build) => {
+    build.onResolve({ filter: /^fast-wrap-ansi$/ }, ({ path: id, namespace }) =>
+      namespace === 'wrapping' ? null : { path: id, namespace: 'wrapping' },
+    );
+    build.onLoad({ filter: /./, namespace: 'wrapping' }, ({ path: id }) => ({
+      contents: `export const wrapAnsi = (...given) => require('${id}').wrapAnsi(...given);`,
+      resolveDir: root,
+    }));
+  },
+};
 /**
  * Langium imports five names from the language server protocol, which loads all message types of the protocol. The command line gets these
  * names from the modules that define them.
@@ -197,7 +210,7 @@ async function buildPrograms(esbuild, { in: entry, out, options }) {
     chunkNames: 'modules/[name]-[hash]',
     // The PNG rasteriser is a platform-specific binary, loaded only when it is needed.
     external: ['@resvg/resvg-js', 'vscode'],
-    plugins: [stageIndexes, lazyBuiltins, protocolNames, browserEntries],
+    plugins: [stageIndexes, lazyBuiltins, lazyWrapping, protocolNames, browserEntries],
     write: false,
   });
   const errors = nodeImports(parts.metafile, Object.values(BROWSER_PROGRAMS));

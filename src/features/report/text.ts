@@ -1,3 +1,6 @@
+// `wrap-ansi` and `string-width` would add 40 to 80 ms of processor time to each start. These two have the same interface.
+import stringWidth from 'fast-string-width';
+import { wrapAnsi } from 'fast-wrap-ansi';
 import { plain } from '../../base/index.js';
 
 export { plain };
@@ -13,7 +16,7 @@ export const NO_STYLE: Style = { heading: unstyled, detail: unstyled, name: unst
 
 /** The place where text is printed. */
 export interface TextFormat {
-  /** Characters that fit on a line. Default: no limit. */
+  /** Columns that fit on a line. Default: no limit. */
   readonly width?: number;
   readonly style?: Style;
 }
@@ -76,11 +79,11 @@ export function tableLines(
   const cells = rows.map((row) => row.map(plainSpans));
   const texts = cells.map((row) => row.map(textOf));
   const count = Math.max(0, ...rows.map((row) => row.length));
-  const natural = Array.from({ length: count }, (_, column) => Math.max(0, ...texts.map((row) => lengthOf(row[column] ?? ''))));
+  const natural = Array.from({ length: count }, (_, column) => Math.max(0, ...texts.map((row) => stringWidth(row[column] ?? ''))));
   const least = natural.map((longest, column) => {
     if (align[column] === 'right') return longest;
     const words = texts.flatMap((row) => (row[column] ?? '').split(' '));
-    return Math.min(longest, Math.max(...words.map(lengthOf)));
+    return Math.min(longest, Math.max(...words.map((word) => stringWidth(word))));
   });
   return blocksOf(least, width).flatMap((columns, index) => {
     const widths = fittedWidths(columns, natural, least, width);
@@ -143,40 +146,21 @@ function rowLines(cells: readonly (readonly Span[])[], widths: readonly number[]
   );
 }
 
-/** The lines of a cell with their styles, and their lengths without. */
+/** The lines of a cell with their styles, and their widths on a terminal. */
 export function styledLines(cell: Cell, width: number, style: Style): { readonly text: string; readonly length: number }[] {
-  const spans = plainSpans(cell);
-  const text = textOf(spans);
-  let start = 0;
-  return (lengthOf(text) > width ? wrapped(text, width) : [text]).map((line) => {
-    const from = start;
-    // A space was between this line and the next.
-    start += line.length + 1;
-    return { text: styled(spans, from, from + line.length, style), length: lengthOf(line) };
-  });
+  const styled = plainSpans(cell).map(({ text, tone }) =>
+    // The spaces at the start stay outside the codes, where `wrapped` sees an indentation.
+    tone === undefined ? text : text.replace(/[^ ].*/, style[tone]),
+  );
+  return wrapped(styled.join(''), width).map((text) => ({ text, length: stringWidth(text) }));
 }
 
-/** A section of a cell's text, with its styles. */
-function styled(spans: readonly Span[], from: number, to: number, style: Style): string {
-  let start = 0;
-  return spans
-    .map(({ text, tone }) => {
-      const part = text.slice(Math.max(from - start, 0), Math.max(to - start, 0));
-      start += text.length;
-      return part === '' || tone === undefined ? part : style[tone](part);
-    })
-    .join('');
-}
-
-/** Breaks a text at spaces into lines of at most `width` characters; a longer word is a line of its own. */
+/** Breaks a text at spaces into lines of at most `width` columns; a longer word is a line of its own. Each line has the indentation of the text. */
 export function wrapped(text: string, width: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1);
-    if (last !== undefined && lengthOf(last) + 1 + lengthOf(word) <= width) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
+  if (stringWidth(text) <= width) return [text];
+  const indent = ' '.repeat(text.search(/[^ ]|$/));
+  const lines = wrapAnsi(text, width - indent.length).split('\n');
+  return lines.map((line) => indent + line);
 }
 
 /** The lines of a text with paragraphs, each after `indent`. */
@@ -185,11 +169,6 @@ export function paragraphLines(text: string, width: number, indent = ''): string
     .split('\n')
     .flatMap((paragraph) => wrapped(paragraph.split(/\s+/).join(' ').trim(), width - indent.length))
     .map((line) => (line === '' ? '' : indent + line));
-}
-
-/** The number of characters. Those outside the basic plane, such as emoji, take two units of a string. */
-function lengthOf(text: string): number {
-  return text.length - (text.match(/[\uD800-\uDBFF][\uDC00-\uDFFF]/g)?.length ?? 0);
 }
 
 /** Removes the middle of a long name. Both ends stay, because the names in one system have the same start. */

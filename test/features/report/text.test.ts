@@ -1,6 +1,7 @@
+import { styleText } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { paragraphLines, tableLines, type Style } from '../../../src/features/report/text.js';
+import { NO_STYLE, paragraphLines, tableLines } from '../../../src/features/report/text.js';
 
 describe('a table that is wider than the terminal', () => {
   const rows = [
@@ -49,26 +50,31 @@ describe('a table that is wider than the terminal', () => {
 });
 
 describe('a table with styles', () => {
-  const tag = (tone: string) => (text: string) => `<${tone}>${text}</${tone}>`;
-  const style: Style = { heading: tag('h'), detail: tag('d'), name: tag('n'), good: tag('g'), warning: tag('w'), bad: tag('b') };
+  const red = (text: string) => styleText('red', text, { validateStream: false });
+  const dim = (text: string) => styleText('dim', text, { validateStream: false });
+  const style = { ...NO_STYLE, bad: red, detail: dim };
 
   test('is aligned by its text, without the style codes', () => {
     const rows = [[{ text: 'ab', tone: 'bad' as const }, '1'], ['c', '100'], [], ['dddd', '']];
-    expect(tableLines(rows, { align: ['left', 'right'], style })).toEqual(['<b>ab</b>      1', 'c     100', '', 'dddd']);
+    expect(tableLines(rows, { align: ['left', 'right'], style })).toEqual([`${red('ab')}      1`, 'c     100', '', 'dddd']);
   });
 
   test('keeps the style of each part of a cell when the text is wrapped', () => {
     const cell = [{ text: 'one two ' }, { text: 'three four', tone: 'detail' as const }];
-    expect(tableLines([[cell]], { width: 13, style })).toEqual(['one two <d>three</d>', '<d>four</d>']);
+    expect(tableLines([[cell]], { width: 13, style })).toEqual([`one two ${dim('three')}`, dim('four')]);
   });
 
-  test('counts characters instead of code units', () => {
+  test('keeps the indentation of a wrapped cell', () => {
+    expect(tableLines([[{ text: '  one two', tone: 'detail' }]], { width: 6, style })).toEqual([`  ${dim('one')}`, `  ${dim('two')}`]);
+  });
+
+  test('gives a wide character two columns', () => {
     expect(
       tableLines([
         ['Ω–✓', '1'],
-        ['🙂🙂', '2'],
+        ['🙂注文', '2'],
       ]),
-    ).toEqual(['Ω–✓  1', '🙂🙂   2']);
+    ).toEqual(['Ω–✓     1', '🙂注文  2']);
   });
 });
 

@@ -1,19 +1,18 @@
+import { styleText } from 'node:util';
 import { NO_STYLE, type Style } from '../../../features/report/text.js';
 import type { Host } from '../host.js';
 
 const ESC = String.fromCharCode(27);
-const code =
-  (on: number, off: number) =>
-  (text: string): string =>
-    `${ESC}[${on}m${text}${ESC}[${off}m`;
+// `isColoured` decides for the streams of the host, which need not be those of the process.
+const paint = (format: Parameters<typeof styleText>[0]) => (text: string) => styleText(format, text, { validateStream: false });
 
 const COLOURED: Style = {
-  heading: code(1, 22),
-  detail: code(2, 22),
-  name: code(36, 39),
-  good: code(32, 39),
-  warning: code(33, 39),
-  bad: code(31, 39),
+  heading: paint('bold'),
+  detail: paint('dim'),
+  name: paint('cyan'),
+  good: paint('green'),
+  warning: paint('yellow'),
+  bad: paint('red'),
 };
 
 /** The output of a verb. Control characters are removed from all text, because titles and messages contain text of users. */
