@@ -1,3 +1,5 @@
+// Atomic writes, without a library. On a full disk, `write-file-atomic` 8.0.0 and `atomically` 2.1.1 both replaced a file with the first 61,440 of
+// 100,000 bytes, and reported success. Both also replace a symbolic link whose target does not exist yet.
 import type { Stats } from 'node:fs';
 import { access, constants, link, lstat, open, readFile, readlink, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
