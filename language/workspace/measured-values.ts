@@ -1,3 +1,4 @@
+import { BROKEN_QUOTE, splitCsv, type CsvRecord } from '../../src/base/csv.js';
 import { parseQuantity, type Dimension } from '../../src/model/index.js';
 import { overlapOf, recordOverlap, secondsOf, TIME_HEADING } from './overlap.js';
 import { areHeadings, chooseColumn, unitOfWord, type TableError } from './value-columns.js';
@@ -24,8 +25,20 @@ export interface Table extends Values {
 
 /** A row of a table that is neither empty nor a comment. A quoted cell can continue it in the next lines. */
 interface Line {
-  readonly text: string;
+  readonly cells: readonly string[];
   readonly number: number;
+  /** True when a separator stands outside all quotes. */
+  readonly isSeparated: boolean;
+  readonly isBroken: boolean;
+}
+
+/** A table as one separator splits it. */
+interface Layout {
+  readonly lines: readonly Line[];
+  /** The index of the first line with a value; -1 without one. */
+  readonly start: number;
+  /** The index of the headings, or of the first line. */
+  readonly top: number;
 }
 
 /**
@@ -41,40 +54,25 @@ export function valuesIn(text: string, dimension: Dimension, named?: string): Va
 
 /** Like `valuesIn`, with the cells. */
 export function tableIn(text: string, dimension: Dimension, named?: string): Table | TableError {
-  const [first, ...rest] = linesOf(text);
-  if (!first) return { error: ' contains no values' };
-  const declared = /^"?sep=(.)/i.exec(first.text)?.[1];
-  const lines = declared === undefined ? [first, ...rest] : rest;
-  const cellsIn = (line: Line, separator: string): string[] => cellsOf(line.text, declared ?? separator);
   const isValue = (cell: string): boolean => valueOf(cell, 1, dimension) !== undefined;
-
-  // The headings are in the first line. Below a title, they are in the line before the values, if that line identifies a column.
-  const start = lines.findIndex((line) => cellsIn(line, separatorIn(line)).some(isValue));
-  const below = start > 1 ? lines[start - 1] : undefined;
-  const isTitled = below !== undefined && areHeadings(cellsIn(below, separatorIn(below)), dimension, named);
-  const top = isTitled ? start - 1 : 0;
+  const { lines, start, top } = chooseLayout(text, isValue, (cells) => areHeadings(cells, dimension, named));
+  const broken = lines.find(({ isBroken }) => isBroken);
+  if (broken) return { error: `, line ${broken.number}: ${BROKEN_QUOTE}` };
   const heading = lines[top];
   if (!heading) return { error: ' contains no values' };
-  // The separator in the headings applies to all lines. A semicolon in a later line can be part of a text.
-  const separator = separatorIn(heading);
-  const headings = start === 0 ? null : cellsIn(heading, separator);
-  const sample = lines[Math.max(start, 0)];
-  const column = chooseColumn(
-    headings,
-    dimension,
-    named,
-    sample && cellsIn(sample, separator).map((cell) => ({ cell, isValue: isValue(cell) })),
-  );
+  const headings = start === 0 ? null : heading.cells;
+  const sample = lines[Math.max(start, 0)]?.cells.map((cell) => ({ cell, isValue: isValue(cell) }));
+  const column = chooseColumn(headings, dimension, named, sample);
   if ('error' in column) return column;
 
   const values: number[] = [];
   const rows = new Map<number, readonly string[]>();
   const times: number[] = [];
   const timeColumn = (headings ?? []).findIndex((each, index) => index !== column.index && TIME_HEADING.test(each));
-  const width = cellsIn(heading, separator).length;
+  const width = heading.cells.length;
   let last = heading;
   for (const line of lines.slice(headings ? top + 1 : 0)) {
-    const cells = cellsIn(line, separator);
+    const { cells } = line;
     if (cells.every((each) => each === '')) continue;
     const cell = cells[column.index];
     if (cell === undefined) return { error: `, line ${line.number}: the line ends before the column with the ${dimension}` };
@@ -94,7 +92,7 @@ export function tableIn(text: string, dimension: Dimension, named?: string): Tab
     last = line;
     if (values.length > MAX_VALUES) return { error: ` contains more than ${MAX_VALUES} values: use a sample` };
   }
-  if (cellsIn(last, separator).some((cell) => TOTAL.test(cell)) && isSumOfOthers(values)) {
+  if (last.cells.some((cell) => TOTAL.test(cell)) && isSumOfOthers(values)) {
     return { error: `, line ${last.number}: this is the total of the lines above and not a measured value; remove the line` };
   }
   if (column.isGuessed && values.every((value) => Number.isInteger(value) && value > 0)) {
@@ -118,61 +116,56 @@ function isSumOfOthers(values: readonly number[]): boolean {
   return values.length > 2 && Math.abs(sum - last) <= last / 1000;
 }
 
-const SPREADSHEET_ERROR = /^#(?:N\/A|[A-Z\d/]+[!?])$/;
+const DECLARED_SEPARATOR = /^(\s*)"?sep=([^#\r\n]).*/i;
 
-function linesOf(text: string): Line[] {
-  const lines = text.split(/\r\n?|\n/);
-  const rows: Line[] = [];
-  for (let index = 0; index < lines.length; index++) {
-    const line = lines[index] ?? '';
-    const cell = cellsOf(line, separatorIn({ text: line }))[0] ?? '';
-    if (line.trim() === '' || (line.trimStart().startsWith('#') && isComment(cell))) continue;
-    const last = lastLineOfRow(lines, index);
-    if (!isComment(cell)) rows.push({ text: lines.slice(index, last + 1).join(' '), number: index + 1 });
-    index = last;
-  }
-  return rows;
+/** An error of a spreadsheet, such as `#N/A`, is no comment. */
+const SPREADSHEET_ERROR = /^#(?:N\/A|[A-Z\d/]+[!?])(?=[,;\t]|$)/gm;
+
+/** Splits a table at the separator of its headings. A semicolon in another line can be part of a text. */
+function chooseLayout(written: string, isValue: (cell: string) => boolean, isHeading: (cells: readonly string[]) => boolean): Layout {
+  const declared = DECLARED_SEPARATOR.exec(written)?.[2];
+  const text = written.replace(DECLARED_SEPARATOR, '$1').replace(/\r\n?/g, '\n').replace(SPREADSHEET_ERROR, ' $&');
+  const layoutWith = (separator: string): Layout => {
+    const lines = linesOf(text, separator);
+    const start = lines.findIndex(({ cells }) => cells.some(isValue));
+    // The headings are in the first line. Below a title, they are in the line before the values, if that line identifies a column.
+    const isTitled = start > 1 && isHeading(lines[start - 1]?.cells ?? []);
+    return { lines, start, top: isTitled ? start - 1 : 0 };
+  };
+  if (declared !== undefined) return layoutWith(declared);
+  const layouts = [';', '\t']
+    .filter((separator) => text.includes(separator))
+    .map(layoutWith)
+    .filter(({ lines, top }) => lines[top]?.isSeparated);
+  const withValues = layouts.find(({ start }) => start >= 0);
+  if (withValues) return withValues;
+  const withCommas = layoutWith(',');
+  return withCommas.start >= 0 ? withCommas : (layouts[0] ?? withCommas);
 }
 
-function isComment(cell: string): boolean {
-  return cell.startsWith('#') && !SPREADSHEET_ERROR.test(cell);
+function linesOf(text: string, separator: string): Line[] {
+  const lines: Line[] = [];
+  const onRecord = ({ cells: written, line, isBroken }: CsvRecord): void => {
+    const cells = written.map((cell) => normaliseCell(cell, separator));
+    const [first = ''] = cells;
+    const isComment = first.startsWith('#') && first.search(SPREADSHEET_ERROR) !== 0;
+    if (!isBroken && (isComment || written.join(separator).trim() === '')) return;
+    const isSeparated =
+      written.length > 1 &&
+      written
+        .join(separator)
+        .replace(/"[^"]*"/g, '')
+        .includes(separator);
+    lines.push({ cells, number: line, isSeparated, isBroken });
+  };
+  splitCsv(text, separator, onRecord, '#');
+  return lines;
 }
 
-/** A quoted cell that the line does not close, and the end of such a cell. Doubled quotes are removed first. */
-const OPENED = /(?:^|[,;\t]) *"[^"]*$/;
-const CLOSED = /^[^"]*" *(?=[,;\t]|$)/;
-
-/** The line in which a row ends. Quotes that do not enclose a whole cell (RFC 4180), as in `27" monitor`, join no lines. */
-function lastLineOfRow(lines: readonly string[], first: number): number {
-  const plain = (index: number): string => (lines[index] ?? '').replaceAll('""', '');
-  let last = first;
-  let rest = plain(first);
-  while (rest.split('"').length % 2 === 0 && OPENED.test(rest)) {
-    let next = last + 1;
-    while (next < lines.length && !plain(next).includes('"')) next++;
-    const end = CLOSED.exec(plain(next))?.[0];
-    if (end === undefined) break;
-    [last, rest] = [next, plain(next).slice(end.length)];
-  }
-  return last;
-}
-
-function separatorIn({ text }: Pick<Line, 'text'>): string {
-  return /[;\t]/.exec(text.replace(/"[^"]*"/g, ''))?.[0] ?? ',';
-}
-
-function cellsOf(line: string, separator: string): string[] {
-  const cells = [''];
-  let isQuoted = false;
-  for (const character of line) {
-    if (character === '"') isQuoted = !isQuoted;
-    else if (character === separator && !isQuoted) cells.push('');
-    else cells.push((cells.pop() ?? '') + character);
-  }
-  return cells.map((cell) => {
-    const plain = removeThousandsSeparators(cell.trim());
-    return separator === ',' ? plain : plain.replace(/^(\d+),(\d+)/, '$1.$2');
-  });
+/** A cell in one line, without quotes, and with its number in the notation of the language. */
+function normaliseCell(cell: string, separator: string): string {
+  const plain = removeThousandsSeparators(cell.replaceAll('"', '').replaceAll('\n', ' ').trim());
+  return separator === ',' ? plain : plain.replace(/^(\d+),(\d+)/, '$1.$2');
 }
 
 /** Removes the thousands separators of `1,234.25` and `1.234,25`. `1,234` is ambiguous and stays as it is. */

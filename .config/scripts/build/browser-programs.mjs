@@ -8,6 +8,8 @@ export const browserEntries = {
   setup: (build) => {
     // The build of `yaml` for browsers is the same parser without `process` and `Buffer`.
     build.onResolve({ filter: /^yaml$/ }, () => ({ path: path.join(root, 'node_modules/yaml/browser/index.js') }));
+    // The build of Papa Parse for browsers lacks only the streams of Node.
+    build.onResolve({ filter: /^papaparse$/ }, () => ({ path: path.join(root, 'node_modules/papaparse/papaparse.min.js') }));
     build.onResolve({ filter: /^vscode-[a-z-]+\/browser$/ }, async ({ path: id, kind, resolveDir }) => {
       const common = await build.resolve(path.posix.dirname(id), { kind, resolveDir });
       return { path: path.join(common.path, '..', '..', 'browser', 'main.js'), errors: common.errors };

@@ -2,7 +2,7 @@ import { lstatSync, readFileSync, realpathSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { ExportFolder } from '../../features/export/index.js';
-import { comparableText } from '../../platform/files/encoding.js';
+import { decodeText } from '../../platform/files/encoding.js';
 import { refuseInput, writeOutput } from '../../platform/files/output.js';
 import { createFile } from '../../platform/files/write.js';
 import { CommandError, EXIT } from './host.js';
@@ -49,7 +49,9 @@ function present(folder: string, name: string, inputs: Iterable<string>): string
       throw new CommandError(`${name} is a link to a place outside the folder; nothing was written`, EXIT.conflict);
     // An export reads its files before it writes or removes one.
     refuseInput(file, inputs);
-    return comparableText(readFileSync(real));
+    const decoded = decodeText(readFileSync(real));
+    if ('error' in decoded) throw new CommandError(`${file} ${decoded.error}; nothing was written`, EXIT.conflict);
+    return decoded.text;
   } catch (error) {
     if (error instanceof CommandError) throw error;
     if (codeOf(error) === 'ENOENT') {

@@ -1,5 +1,4 @@
-/** Supported encodings. UTF-16 needs a byte-order mark. */
-export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+import { encodingOf, type Encoding } from '../../base/byte-order-mark.js';
 
 /** Encoding and line ends of a text file. A changed text is written back in the same form. */
 export interface StoredForm {
@@ -15,52 +14,27 @@ export interface DecodedText {
   readonly form: StoredForm;
 }
 
-const MARKS: readonly (readonly [Encoding, readonly number[]])[] = [
-  ['utf-8', [0xef, 0xbb, 0xbf]],
-  ['utf-16le', [0xff, 0xfe]],
-  ['utf-16be', [0xfe, 0xff]],
-];
+const MARK = '\uFEFF';
+const NOT_TEXT = { error: 'is not a text file in UTF-8; save it as UTF-8' };
 
-function markOf(bytes: Uint8Array): (typeof MARKS)[number] | undefined {
-  return MARKS.find(([, mark]) => mark.every((byte, index) => bytes[index] === byte));
-}
-
-/** The encoding of a file that starts with these bytes. */
-export function encodingOf(bytes: Uint8Array): Encoding {
-  return markOf(bytes)?.[0] ?? 'utf-8';
-}
-
-/** Decodes the text of a file. An error continues a sentence that begins with the name of the file. */
+/** Decodes the text of a file without a loss, so that it can be written back. An error continues a sentence that begins with the name of the file. */
 export function decodeText(bytes: Uint8Array): DecodedText | { readonly error: string } {
-  const marked = markOf(bytes);
-  const encoding = marked?.[0] ?? 'utf-8';
-  const content = marked ? bytes.subarray(marked[1].length) : bytes;
-  if (encoding === 'utf-8' && content.includes(0)) return { error: 'is not a text file' };
+  const encoding = encodingOf(bytes);
   let text: string;
   try {
-    text = new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(content);
+    text = new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
-    return { error: `is not a text file in ${encoding === 'utf-8' ? 'UTF-8' : 'UTF-16'}` };
+    return NOT_TEXT;
   }
-  if (text.includes('\0')) return { error: 'is not a text file' };
-  return { text, form: { encoding, mark: marked !== undefined, lineEnd: lineEndOf(text) } };
-}
-
-/** The text of a file for a comparison. A binary file becomes one character per byte, which differs from any text that this program writes. */
-export function comparableText(bytes: Uint8Array): string {
-  const decoded = decodeText(bytes);
-  return 'error' in decoded ? new TextDecoder('latin1').decode(bytes) : decoded.text;
+  if (text.includes('\0')) return NOT_TEXT;
+  const mark = text.startsWith(MARK);
+  return { text: mark ? text.slice(1) : text, form: { encoding, mark, lineEnd: lineEndOf(text) } };
 }
 
 /** Encodes a changed text in the form of its file. */
 export function encodeText(text: string, { encoding, mark, lineEnd }: StoredForm): Uint8Array {
-  const lines = text.replace(/\r\n|\n/g, lineEnd);
-  const content = encoding === 'utf-8' ? new TextEncoder().encode(lines) : utf16(lines, encoding === 'utf-16le');
-  const start = mark ? (MARKS.find(([each]) => each === encoding)?.[1] ?? []) : [];
-  const bytes = new Uint8Array(start.length + content.length);
-  bytes.set(start);
-  bytes.set(content, start.length);
-  return bytes;
+  const content = (mark ? MARK : '') + text.replace(/\r?\n/g, lineEnd);
+  return encoding === 'utf-8' ? new TextEncoder().encode(content) : utf16(content, encoding === 'utf-16le');
 }
 
 /** The line end of most lines. */
@@ -74,6 +48,7 @@ function lineEndOf(text: string): StoredForm['lineEnd'] {
   return windows * 2 > all ? '\r\n' : '\n';
 }
 
+/** `TextEncoder` writes only UTF-8, and browsers have no `Buffer`. */
 function utf16(text: string, littleEndian: boolean): Uint8Array {
   const view = new DataView(new ArrayBuffer(text.length * 2));
   for (let index = 0; index < text.length; index++) view.setUint16(index * 2, text.charCodeAt(index), littleEndian);

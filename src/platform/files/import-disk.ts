@@ -1,11 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { encodingOf } from '../../base/byte-order-mark.js';
 import type { Disk } from '../../features/import/input/disk.js';
 import { ImportError } from '../../features/import/system.js';
-import { encodingOf } from './encoding.js';
 import { errorText } from './error-text.js';
 import { STDIN } from './standard-input.js';
-import { leadingHoleFilter } from '../../base/leading-hole.js';
 
 const CHUNK_SIZE = 2 ** 18;
 
@@ -54,17 +53,14 @@ export function importDisk(folder: string, stdin: Uint8Array = new Uint8Array())
     },
     *chunks(name) {
       let decoder: InstanceType<typeof TextDecoder> | undefined;
-      const withoutHole = leadingHoleFilter();
       try {
-        for (const chunk of bytesOf(name)) {
-          const bytes = withoutHole(chunk);
-          if (bytes.length === 0) continue;
+        for (const bytes of bytesOf(name)) {
           // The file is never written, so a comment in a legacy encoding does no harm.
           decoder ??= new TextDecoder(encodingOf(bytes));
           const text = decoder.decode(bytes, { stream: true });
           if (text.includes('\0'))
             throw new ImportError(
-              `${name} is not text in UTF-8 or UTF-16; unpack an archive, or convert a plan with \`terraform show -json\``,
+              `${name} is not text in UTF-8 or UTF-16; unpack an archive, remove the zero bytes of a truncated log, or convert a plan with \`terraform show -json\``,
             );
           yield text;
         }

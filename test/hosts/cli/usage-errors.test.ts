@@ -24,8 +24,8 @@ describe('invalid input gives one line on standard error', () => {
   test.each([
     ['check nope.arch', 'nope.arch does not exist'],
     ['solve folder', 'folder is a directory; name its files, for example folder/*.arch'],
-    ['check binary.arch', 'binary.arch is not a text file'],
-    ['check latin1.arch', 'latin1.arch is not a text file in UTF-8'],
+    ['check binary.arch', 'binary.arch is not a text file in UTF-8; save it as UTF-8'],
+    ['check latin1.arch', 'latin1.arch is not a text file in UTF-8; save it as UTF-8'],
     ['check large.arch', 'large.arch is larger than 5 MiB, the most that is read'],
     ['solve nope.arch', 'nope.arch does not exist'],
     ['simulate main.arch --scenario x', 'main.arch has no scenario x; it has none'],

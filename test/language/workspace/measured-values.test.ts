@@ -78,7 +78,10 @@ test.each([
   ['numbers, comments and empty lines in a quoted cell', 'time_ms,note\n4,"a\n7,b\n\n# ""c""\n"\n5,d\n', [0.004, 0.005]],
   ['a line break in a heading', 'id,"Latency\n(ms)"\n17,4\n', [0.004]],
   ['a semicolon in a quoted heading', '"a; b",time_ms\nx,4\n', [0.004]],
-  ['quotes that enclose no cell', 'time_ms,item\n4,27" monitor\n5,24"\n6,"open\n7,"closed"\n', [0.004, 0.005, 0.006, 0.007]],
+  ['quotes that enclose no cell', 'time_ms,item\n4,27" monitor\n5,24"\n6,"closed"\n', [0.004, 0.005, 0.006]],
+  ['spaces before quotes', '"label", "time_ms"\n"a", "4"\n', [0.004]],
+  ['a semicolon in the title of a table with commas', 'Times; May\nlabel,time_ms\na,4\n', [0.004]],
+  ['a semicolon in a later line', 'label,time_ms\na,4\nb;7,5\n', [0.004, 0.005]],
   ['quotes in comments', '# a,"b\n4ms\n# c"\n5ms\n', [0.004, 0.005]],
   ['an empty cell', 'label,time_ms\na,4\nb,\nc,""\nd,5\n', [0.004, 0.005]],
   ['an empty cell in the first row', 'label,time_ms\na,\nb,5\n', [0.005]],
@@ -88,6 +91,8 @@ test.each([
 
 test.each([
   ['label,time_ms\n"a\nb",4\nc,slow\n', ', line 4: expected a duration, found `slow`'],
+  ['time_ms,item\n6,"open\n7,"closed"\n', ', line 2: a cell starts with a quote and does not end with one; close the quote or remove it'],
+  ['time_ms\n# May\n4\n#N/A\n', ', line 4: expected a duration, found `#N/A`'],
   ['label,time_ms\na,4\nb\n', ', line 3: the line ends before the column with the duration'],
   ['label,time_ms\na,4\nb,,5\n', ', line 3: expected a duration, found an empty cell'],
   ['label,time_ms\na,\nb,\n', ' contains no values'],

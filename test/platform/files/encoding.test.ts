@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { comparableText, decodeText, encodeText, type DecodedText, type StoredForm } from '../../../src/platform/files/encoding.js';
+import { decodeText, encodeText, type DecodedText, type StoredForm } from '../../../src/platform/files/encoding.js';
 
 const bytes = (...values: number[]) => Uint8Array.from(values);
 const text = 'cache ü "→"\r\nusers u\r\n';
@@ -27,16 +27,12 @@ it('keeps the most frequent line ending, also for text that was formatted with l
   expect(decodeText(Buffer.from('a\nb\r\nc\n'))).toMatchObject({ form: { lineEnd: '\n' } });
 });
 
-it('rejects files that are not text, with the reason', () => {
-  expect(decodeText(bytes(0x61, 0, 0x62))).toEqual({ error: 'is not a text file' });
-  expect(decodeText(bytes(0x61, 0xff, 0x62))).toEqual({ error: 'is not a text file in UTF-8' });
-  expect(decodeText(bytes(0xff, 0xfe, 0x00, 0xd8))).toEqual({ error: 'is not a text file in UTF-16' });
-});
-
-it('compares text without its byte-order mark, and treats different binary files as different', () => {
-  expect(comparableText(Buffer.concat([bytes(0xff, 0xfe), Buffer.from(text, 'utf16le')]))).toBe(text);
-  expect(comparableText(bytes(0x61, 0xff))).toBe('aÿ');
-  expect(comparableText(bytes(0x61, 0xfe))).not.toBe(comparableText(bytes(0x61, 0xff)));
+it.each([
+  ['a zero byte', bytes(0x61, 0, 0x62)],
+  ['Windows-1252', bytes(0x61, 0xfc, 0x62)],
+  ['half a character of UTF-16', bytes(0xff, 0xfe, 0x00, 0xd8)],
+])('rejects a file with %s, and names the step', (_, stored) => {
+  expect(decodeText(stored)).toEqual({ error: 'is not a text file in UTF-8; save it as UTF-8' });
 });
 
 it('encodes and decodes any text without a change', async () => {

@@ -34,7 +34,7 @@ it('gives the reason when a file cannot be read', async () => {
   await writeFile(at('binary'), Uint8Array.of(1, 0, 2));
   expect(await readTextFile(at('none.arch'))).toEqual({ error: 'does not exist', missing: true });
   expect(await readTextFile(at('folder'))).toEqual({ error: 'is a directory', missing: false, isDirectory: true });
-  expect(await readTextFile(at('binary'))).toEqual({ error: 'is not a text file', missing: false });
+  expect(await readTextFile(at('binary'))).toEqual({ error: 'is not a text file in UTF-8; save it as UTF-8', missing: false });
   expect(await readTextFile(at('binary/a.arch'))).toEqual(
     POSIX.isMet ? { error: 'is not in a directory', missing: false } : { error: 'does not exist', missing: true },
   );

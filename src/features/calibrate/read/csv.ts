@@ -1,37 +1,26 @@
-import { lineSink, type Head, type Sink } from './format.js';
+import { BROKEN_QUOTE, splitCsv } from '../../../base/csv.js';
+import { ReadError, refuseUndecoded, type Head, type Sink } from './format.js';
 
 const SEPARATORS = ['\t', ';', ',', '|'];
-/** A quote that stays open for more characters is plain text. */
-const MAX_RECORD = 65_536;
+/** The most characters of one record. */
+const MAX_RECORD = 2 ** 20;
+/** A line end other than LF. A CR at the end of a piece waits for the next one. */
+const LINE_END = /\r\r?\n|\r(?!\r?$)/g;
 
-/** The cells of a record. Null while a quoted cell is open. */
-function split(record: string, separator: string): string[] | null {
-  if (!record.includes('"')) return record.split(separator);
+export function cellsOf(line: string, separator: string): string[] {
   const cells: string[] = [];
-  for (let from = 0; from <= record.length;) {
-    let start = from;
-    while (record[start] === ' ') start++;
-    let close = -1;
-    if (record[start] === '"') {
-      close = record.indexOf('"', start + 1);
-      while (close >= 0 && record[close + 1] === '"') close = record.indexOf('"', close + 2);
-      if (close < 0) return null;
-    }
-    const next = record.indexOf(separator, Math.max(from, close));
-    const to = next < 0 ? record.length : next;
-    cells.push(close < 0 ? record.slice(from, to) : record.slice(start + 1, close).replaceAll('""', '"'));
-    from = to + 1;
-  }
+  splitCsv(line, separator, (record) => cells.push(...record.cells.map(trimCell)));
   return cells;
 }
 
-export function cellsOf(line: string, separator: string): string[] {
-  return (split(line, separator) ?? line.split(separator)).map((cell) => cell.trim());
+/** Removes the spaces around a cell, and the quotes that follow such spaces. */
+export function trimCell(cell: string): string {
+  return cell.startsWith(' ') ? cell.trim().replace(/^"(.*)"$/, '$1') : cell.trim();
 }
 
 /** A heading in the form for comparisons: `Request Count` and `request_count` are `requestcount`. */
 export function headingKey(heading: string): string {
-  return heading.toLowerCase().replace(/[\s_-]+/g, '');
+  return heading.toLowerCase().replace(/[\s"_-]+/g, '');
 }
 
 /** The separator of the first line that has all these headings, which are in the form of `headingKey`. */
@@ -45,34 +34,37 @@ function hasAll(cells: readonly string[], headings: readonly string[]): boolean 
   return headings.every((heading) => keys.includes(heading));
 }
 
-/** Passes on the cells of each record. A quoted cell can have several lines. */
-export function recordSink(file: Head, separator: string, onRecord: (cells: string[], line: number) => void, onEnd?: () => void): Sink {
-  let open: { text: string; number: number }[] = [];
-  let length = 0;
-  const giveUp = (): void => {
-    for (const { text, number } of open) onRecord(split(text, separator) ?? text.split(separator), number);
-    open = [];
+/** Passes on the cells of each record that is not an empty line. A quoted cell can have several lines. */
+export function recordSink(separator: string, onRecord: (cells: string[], line: number) => void, onEnd?: () => void): Sink {
+  let rest = '';
+  let restLine = 1;
+  const read = (text: string, isLast: boolean): void => {
+    const linesBefore = restLine - 1;
+    let done = 0;
+    let isWaiting = false;
+    splitCsv(text, separator, ({ cells, line, end, isBroken }) => {
+      if (isWaiting) return;
+      restLine = linesBefore + line;
+      // The next piece may continue the last record.
+      isWaiting = end === text.length && !isLast;
+      if (isWaiting) return;
+      if (isBroken) throw new ReadError(`is not valid CSV in line ${restLine}: ${BROKEN_QUOTE}`);
+      if (cells.length > 1 || cells[0]?.trim()) onRecord(cells, restLine);
+      done = end;
+    });
+    rest = text.slice(done);
   };
-  const onLine = (text: string, number: number): void => {
-    const first = open[0];
-    const cells = !first
-      ? split(text, separator)
-      : text.replaceAll('""', '').includes('"')
-        ? split([...open.map((each) => each.text), text].join('\n'), separator)
-        : null;
-    if (cells) {
-      if (first) open = [];
-      onRecord(cells, first?.number ?? number);
-      return;
-    }
-    length = (first ? length : 0) + text.length;
-    open.push({ text, number });
-    if (length > MAX_RECORD || open.length > 500) giveUp();
+  return {
+    write(piece) {
+      if (rest.length > MAX_RECORD)
+        throw new ReadError(`has a row of more than 1 MiB in line ${restLine}; close an open quote, or remove the row`);
+      read((rest + piece).replace(LINE_END, '\n'), false);
+    },
+    end() {
+      read(rest.replace(/\r+$/, ''), true);
+      onEnd?.();
+    },
   };
-  return lineSink(file, onLine, () => {
-    giveUp();
-    onEnd?.();
-  });
 }
 
 /** The cell under a heading, which is in the form of `headingKey`. Empty for a missing column. */
@@ -83,7 +75,11 @@ export function rowSink(file: Head, headings: readonly string[], onRow: (row: Ro
   let columns: Map<string, number> | undefined;
   let firstHeading: string | undefined;
   let cells: readonly string[] = [];
-  const row: Row = (heading) => cells[columns?.get(heading) ?? cells.length]?.trim() ?? '';
+  const row: Row = (heading) => {
+    const cell = trimCell(cells[columns?.get(heading) ?? cells.length] ?? '');
+    refuseUndecoded(cell);
+    return cell;
+  };
   const onRecord = (record: string[]): void => {
     cells = record;
     if ((!columns || record[0] === firstHeading) && hasAll(record, headings)) {
@@ -91,7 +87,7 @@ export function rowSink(file: Head, headings: readonly string[], onRow: (row: Ro
       firstHeading = record[0];
     } else if (columns && record.some((cell) => cell.trim() !== '')) onRow(row);
   };
-  return recordSink(file, separatorOf(file, headings) ?? ',', onRecord, onEnd);
+  return recordSink(separatorOf(file, headings) ?? ',', onRecord, onEnd);
 }
 
 /** A number that a tool wrote, also after a spreadsheet gave it a decimal comma or separators of thousands. NaN for anything else. */

@@ -6,6 +6,13 @@ export class ReadError extends Error {}
 /** A source without a request to measure. It is no fault when its requests are excluded for a known reason. */
 export class NoRequests extends ReadError {}
 
+export const NOT_UTF8 = 'is not a text file in UTF-8; save it as UTF-8, in Excel with the type "CSV UTF-8"';
+
+/** Refuses a text with a byte that was not UTF-8. It may have been the `µ` of a unit, or a letter of a name. */
+export function refuseUndecoded(text: string): void {
+  if (text.includes('\uFFFD')) throw new ReadError(NOT_UTF8);
+}
+
 /** The start of a file, from which its format is detected. */
 export interface Head {
   readonly text: string;

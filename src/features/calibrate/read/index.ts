@@ -1,8 +1,8 @@
 // Reads the outputs of load tools and servers. It runs in a browser too: the host gives the bytes.
 import { shortList } from '../../../base/index.js';
 import type { Measurements } from '../measurements.js';
-import { decoded, UnknownFormat, type Chunks } from './decode.js';
-import { ReadError, type Format, type Head, type Reader, type Sink } from './format.js';
+import { decoded, refuseBinary, UnknownFormat, type Chunks } from './decode.js';
+import { NOT_UTF8, ReadError, type Format, type Head, type Reader, type Sink } from './format.js';
 import { FORMATS } from './formats/index.js';
 import { isLocustList } from './formats/locust.js';
 import { SourceTally, type Scope } from './tally.js';
@@ -57,11 +57,12 @@ async function readFile(file: MeasurementFile, sources: Source[], signal: AbortS
   for await (const text of decoded(file.chunks)) {
     signal?.throwIfAborted();
     if (!sink) {
+      refuseBinary(text);
       const head = headOf(text);
       if (head.lines.length === 0) throw new EmptyFile('is empty');
       const format = FORMATS.find((each) => each.detects(head));
       if (!format && isLocustList(head)) throw new WithoutMeasurements();
-      if (!format) throw new UnknownFormat(`has no known format; known are ${KNOWN}`);
+      if (!format) throw new UnknownFormat(head.text.includes('\uFFFD') ? NOT_UTF8 : `has no known format; known are ${KNOWN}`);
       const joined = sources.find((each) => each.format === format && format.load === 'production');
       const tally = joined?.tally ?? new SourceTally(scope);
       const source = joined ?? { format, tally, reader: format.reader(tally), names: [] };

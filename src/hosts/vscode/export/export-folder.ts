@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { ExportFolder } from '../../../features/export/output/files.js';
 import type { DesignFile } from '../../../features/export/folder/folder-owner.js';
-import { comparableText } from '../../../platform/files/encoding.js';
+import { decodeText } from '../../../platform/files/encoding.js';
 import { fileName } from '../documents/documents.js';
 import { platform } from '../platform.js';
 import { isMissing, save } from '../documents/save.js';
@@ -83,7 +83,9 @@ async function readExisting(folder: vscode.Uri, path: string): Promise<string | 
       throw new Error(`${ancestor} is a symbolic link. Nothing was written: an export does not follow links.`);
   }
   try {
-    return comparableText(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, path)));
+    const decoded = decodeText(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, path)));
+    if ('error' in decoded) throw new Error(`${path} ${decoded.error}. Nothing was written.`);
+    return decoded.text;
   } catch (error) {
     // A parallel export may have removed the file.
     if (isMissing(error)) return null;

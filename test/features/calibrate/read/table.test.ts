@@ -6,6 +6,7 @@ test.each([
   ['units in cells', 'Load,Average,P99\n1.2k/s,12.5 ms,1.5s'],
   ['decimal commas', 'Requests/s;Mean latency (ms);99th percentile [s]\r\n1.200;12,5;1,5\r\n'],
   ['quoted thousands', 'RPS,avg (ms),99% (ms)\n"1,200",12.5,"1,500"'],
+  ['spaces before quotes', '"rate", "mean_ms", "p99_ms"\n"1200", "12.5", "1500"'],
   ['tabs below a title', 'Test of Monday\n\nrpm\tlatency in ms\tp(99) ms\n72 000\t12.5\t1500\nTotal\t1\t2'],
   ['Markdown', '| req/s | mean | p99 |\n|---|---|---|\n| 1200 | 12500µs | 1500ms |'],
   ['aligned columns', 'rate    mean ms   p99 ms\n1200    12.5      1500'],
@@ -71,8 +72,27 @@ test('a list of latencies with timestamps has a rate', async () => {
   expect(periodsOf(await read(['timestamp,latency_ms', ...rows].join('\n')))[0]?.rate?.value).toBeCloseTo(10, 3);
 });
 
-test('reads UTF-16 and Windows-1252', async () => {
+test('reads UTF-16 with a byte-order mark', async () => {
   const text = 'users\tmean (µs)\n5\t250';
-  for (const bytes of [Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from(text, 'latin1')])
-    expect(periodsOf(await read(bytes))[0]?.latency?.mean?.value).toBeCloseTo(250e-6, 9);
+  const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
+  for (const each of [bytes, Buffer.from(bytes).swap16()])
+    expect(periodsOf(await read(each))[0]?.latency?.mean?.value).toBeCloseTo(250e-6, 9);
+});
+
+test.each([
+  ['the unit of a table', 'users;mean (µs)\n5;250'],
+  ['the unit of a list', 'latency (µs)\n250\n260'],
+  ['a value of a list', 'latency\n1ms\n250µs'],
+  ['a label of JMeter', 'timeStamp,elapsed,label,success\n1734700000123,12,Übersicht,true'],
+])('Windows-1252 in %s is refused with the step', async (_, text) => {
+  expect(await errorOf(Buffer.from(text, 'latin1'))).toContain('is not a text file in UTF-8; save it as UTF-8');
+});
+
+test('Windows-1252 in a column that nothing reads does no harm', async () => {
+  const periods = periodsOf(await read(Buffer.from('latency_ms;Größe\n20;groß\n20;mäßig', 'latin1')));
+  expect(periods[0]?.latency?.mean?.value).toBeCloseTo(0.02, 9);
+});
+
+test('a log that starts with zero bytes is refused with the step', async () => {
+  expect(await errorOf(`${'\0'.repeat(100)}latency_ms\n20`)).toContain('starts with zero bytes');
 });

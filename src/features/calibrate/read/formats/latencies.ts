@@ -1,8 +1,8 @@
 // A table with the latency of one request in each row, such as a file for `empirical`.
 import type { SourceNote } from '../../measurements.js';
-import { cellsOf, numberOf, recordSink } from '../csv.js';
+import { cellsOf, numberOf, recordSink, trimCell } from '../csv.js';
 import { SECONDS } from '../figures.js';
-import { present, ReadError, type Format, type Head, type Reader, type Tally } from '../format.js';
+import { present, ReadError, refuseUndecoded, type Format, type Head, type Reader, type Tally } from '../format.js';
 import { instantOf } from '../instant.js';
 import { skippedNotes } from '../notes.js';
 import { Timeline } from '../periods/timeline.js';
@@ -46,12 +46,15 @@ function reader(tally: Tally): Reader {
       const layout = layoutOf(file);
       if (!layout) throw new ReadError('has no column of latencies');
       hasTimes = layout.moment >= 0;
-      return recordSink(file, layout.separator, (cells) => {
-        if (cells[0]?.startsWith('#') || (rows++ === 0 && layout.hasHeadings)) return;
-        const [, digits = '', own = ''] = VALUE.exec(cells[layout.latency]?.trim() ?? '') ?? [];
+      return recordSink(layout.separator, (cells) => {
+        if (cells[0]?.startsWith('#')) return;
+        const cell = trimCell(cells[layout.latency] ?? '');
+        refuseUndecoded(cell);
+        if (rows++ === 0 && layout.hasHeadings) return;
+        const [, digits = '', own = ''] = VALUE.exec(cell) ?? [];
         const latency = numberOf(digits) * (SECONDS.get(own || layout.unit || 's') ?? NaN);
         // Without timestamps, the order of the rows still shows how the latencies are correlated.
-        const instant = hasTimes ? instantOf(cells[layout.moment]?.trim() ?? '') : { time: rows - skipped, tick: 0, hasZone: true };
+        const instant = hasTimes ? instantOf(trimCell(cells[layout.moment] ?? '')) : { time: rows - skipped, tick: 0, hasZone: true };
         if (!instant || !(latency >= 0)) {
           skipped++;
           return;

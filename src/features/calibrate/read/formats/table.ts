@@ -1,8 +1,8 @@
 // A table of load against latency, as people type it in a spreadsheet.
 import type { Period, Series, SourceNote } from '../../measurements.js';
-import { cellsOf, recordSink } from '../csv.js';
+import { cellsOf, recordSink, trimCell } from '../csv.js';
 import { figure, SECONDS } from '../figures.js';
-import { present, ReadError, wholeFile, type Content, type Format } from '../format.js';
+import { present, ReadError, refuseUndecoded, wholeFile, type Content, type Format } from '../format.js';
 import { cleanLabel, routeSubject } from '../names.js';
 import { columnOf, TIMES, unitOf, type Column, type Meaning } from './table-columns.js';
 
@@ -203,12 +203,11 @@ class Table {
 }
 
 function readTable(text: string): Content {
+  refuseUndecoded(text);
   const lines = text.normalize('NFKC').split(/\r*\n|\r/);
   const { separator, convert } = layoutOf(lines.filter((line) => line.trim() !== '')) ?? { separator: ',', convert: String };
   const records: TableRow[] = [];
-  const sink = recordSink({ text: '\n', lines }, separator, (cells, line) =>
-    records.push({ line, cells: cells.map((cell) => cell.trim()) }),
-  );
+  const sink = recordSink(separator, (cells, line) => records.push({ line, cells: cells.map(trimCell) }));
   sink.write(lines.map(convert).join('\n'));
   sink.end();
   if (records.length > MAX_ROWS) throw new ReadError(`has more than ${MAX_ROWS} rows, the limit for a table of load levels`);
