@@ -11,8 +11,6 @@ export interface ContainerProgram {
   readonly env: readonly (readonly [name: string, value: string])[];
   /** The entries of `env` that refer to callees. Absent without any. */
   readonly templates?: readonly (readonly [name: string, value: Template])[];
-  /** Set if the URLs of SQL databases lack their TLS mode, as in an earlier export. */
-  readonly hasBareUrls?: true;
   /** The same entries, after a target has resolved them. */
   readonly derived?: readonly DerivedVariable[];
   /** On AWS: the entries of `env` that the export has added for its links. A second name is the alias. */

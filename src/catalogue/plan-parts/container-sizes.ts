@@ -2,7 +2,7 @@
 import { hostIdOf, property, providerOf, type Component } from '../../model/index.js';
 import { machineSizeOf, statedCoresOf } from '../contracts/deployment/machine.js';
 import { viewOf } from '../contracts/view.js';
-import { FAMILY_MEMORY, coresOfInstance, memoryOfInstance, plainType } from '../providers/aws/instance-types.js';
+import { FAMILY_MEMORY, coresOfInstance, memoryOfInstance } from '../providers/aws/instance-types.js';
 import { idleMemoryOf, USUAL_WORKER_MEMORY } from '../contracts/deployment/processes.js';
 
 /** An EC2 instance type for containers. */
@@ -107,9 +107,4 @@ export function billedTaskSize(component: Component): TaskSize | null {
 export function defaultMemoryOf(component: Component): number {
   const hasWorkers = (property(component, 'workers') ?? property(component, 'memory_per_worker')) !== undefined;
   return Math.max(DEFAULT_TASK.memory * 2 ** 20, hasWorkers ? idleMemoryOf(component, USUAL_WORKER_MEMORY) : 0);
-}
-
-/** The nearest size for the machine type of a store, such as `db.m7g.large`. */
-export function taskSizeOfClass(type: string): TaskSize | null {
-  return taskSizeOfType(plainType(type));
 }

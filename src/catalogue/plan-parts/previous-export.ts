@@ -42,16 +42,8 @@ export interface PreviousExport {
   readonly hasGivenVpc?: true;
   /** The types in place of default machine types, as `KEY@REGION:SERVICE:DEFAULT=TYPE`. */
   readonly types?: readonly string[];
-  /** The extras that the folder keeps, as `KEY=EXTRA`. Version 0.1 built all of them, and did not list them. */
-  readonly extras?: readonly string[];
-  /** The sizes that the folder keeps, as `KEY=SIZE`. Versions up to 0.2 built all of them, and did not list them. */
-  readonly sizes?: readonly string[];
-  /** The terms of an earlier contract that programs keep, as `KEY=TERM`. Without the list, they keep all. */
-  readonly contract?: readonly string[];
   /** The generated variables of each program on AWS, as `KEY=NAME,NAME`. */
   readonly variables?: readonly string[];
-  /** The version of Spandrel, and a hash of the values that the design writes. They tell an upgrade from an edit. */
-  readonly written?: string;
   /** The Kubernetes namespace. It stays the same when the architecture is renamed. */
   readonly namespace?: string;
   /** The regions with a Kubernetes cluster. */
@@ -65,9 +57,6 @@ export interface PreviousExport {
   /** The missing protections that the user has accepted, as `KEY.PROTECTION`. */
   readonly accepted?: readonly string[];
 }
-
-/** A machine size, or a number of read replicas, that versions up to 0.2 chose apart from the metrics. `type` and `version` are written values that a release misjudged. */
-export type EarlierSize = 'size' | 'readers' | 'type' | 'version';
 
 /** The stores of a key before an export changed them. */
 export interface EarlierState {
@@ -101,13 +90,3 @@ export interface PreviousComponent {
 }
 
 export const NO_PREVIOUS_EXPORT: PreviousExport = { project: null, home: null, components: [] };
-
-/** The releases after which defaults were corrected, each with the stamps of all versions up to it. */
-const STAMPS_UP_TO = { '0.3.0': /^0\.(?:[12]\.\d+|3\.0) /, '0.4.0': /^0\.(?:[1-3]\.\d+|4\.0) /, '0.5.0': /^0\.(?:[1-4]\.\d+|5\.0) / };
-
-export type Release = keyof typeof STAMPS_UP_TO;
-
-/** True if a version up to this release wrote a folder last. The first versions, and an empty folder, have no stamp. */
-export function isWrittenUpTo(release: Release, written: PreviousExport['written']): boolean {
-  return written === undefined || STAMPS_UP_TO[release].test(written);
-}

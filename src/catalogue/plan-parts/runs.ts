@@ -2,8 +2,6 @@
 import type { ScheduleRunLoad, RunSchedule } from '../contracts/schedule.js';
 import { recording, type NoteText } from './note.js';
 
-type Warn = (message: NoteText, warning: 'broken') => void;
-
 /** Records a single run. A folder without that record can have repeated the schedule, so the end of its runs needs consent. */
 export function recordSingleRun({ every, isSingleByDefault }: RunSchedule, note: (text: NoteText) => void): void {
   if (every !== null) return;
@@ -24,13 +22,6 @@ export function runVariables({ count, concurrency, spread }: ScheduleRunLoad): R
 export function runNote(run: ScheduleRunLoad, job: string): string {
   const variables = Object.entries(runVariables(run)).map(([name, value]) => `\`${name}=${value}\``);
   return `A run starts \`${job}\` once, with ${variables.join(', ')}. The verdicts assume that its program keeps to these.`;
-}
-
-/** Earlier releases start a task for each request, up to a limit. Warns when those tasks are not the designed run. */
-export function warnOfKeptTasks({ count, concurrency, spread }: ScheduleRunLoad, tasks: number, atOnce: number, warn: Warn): void {
-  if (tasks < count) warn(`A run starts ${tasks} tasks for its ${count} requests, ${atOnce} at a time.`, 'broken');
-  else if (atOnce > (concurrency ?? count)) warn(`A run starts ${atOnce} tasks at once, which exceeds its \`concurrency\`.`, 'broken');
-  else if (spread > 0) warn('A run does not spread its tasks over its `jitter`.', 'broken');
 }
 
 /** The deployed values of a program whose runs have one task each. */

@@ -5,6 +5,8 @@ import { manifestText, readManifest, type Written } from '../folder/manifest.js'
 import type { ExportTarget } from '../output/target-names.js';
 import type { TargetExport } from '../targets/exporter.js';
 import { migrateCdkProject } from './cdk.js';
+import { migrateCompose } from './containers/compose.js';
+import { migrateKubernetes } from './containers/kubernetes.js';
 import type { MigratedPart, MigratePart, MigrationRequest, MigrationStep } from './contract.js';
 import { dropSettings } from './dropped-settings.js';
 import { readOldFolder, withoutOldLists } from './old-folder.js';
@@ -17,8 +19,8 @@ const ON_AWS = [migrateRecords, migrateStores, dropSettings];
 const PARTS: Readonly<Record<ExportTarget, readonly MigratePart[]>> = {
   terraform: [...ON_AWS],
   cdk: [...ON_AWS, migrateCdkProject],
-  compose: [],
-  kubernetes: [],
+  compose: [migrateCompose],
+  kubernetes: [migrateKubernetes],
   monitoring: [],
   k6: [],
 };

@@ -3,7 +3,6 @@ import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import { neutralPlan } from '../../../catalogue/plan/index.js';
 import { copyTable, type Architecture, type Component } from '../../../model/index.js';
 import { addComponents, containersOf } from '../../export/targets/compose/components.js';
-import { contractIn } from '../../export/targets/compose/earlier-folder.js';
 import type { Project } from '../../export/targets/compose/project.js';
 import type { Proxy } from '../../export/targets/compose/proxy.js';
 import { playedPart } from '../../export/programs/guests.js';
@@ -26,14 +25,12 @@ function local(component: Component, isOwn: boolean): Component {
 export function projectOf(design: Architecture, own: ReadonlySet<string>): { project: Project; proxies: Map<string, Proxy> } {
   const played = playedPart(design);
   const architecture = { ...played, components: played.components.map((each) => local(each, own.has(each.id))) };
-  const { names } = hostNames(architecture, [], { before: [], after: () => [] });
+  const { names } = hostNames(architecture, []);
   const plan = neutralPlan(architecture, names);
   const note = (): void => undefined;
   const project: Project = {
     architecture,
     plan,
-    contract: contractIn(null, note),
-    hasPlaceholders: false,
     containers: containersOf(plan, 'stand-in', note),
     services: {},
     volumes: {},

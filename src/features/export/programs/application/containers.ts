@@ -1,5 +1,5 @@
 // The contract in Compose and Kubernetes.
-import { programOf, sqlUrlsOf, type DerivedVariable } from '../../../../catalogue/contracts/program.js';
+import { programOf, type DerivedVariable } from '../../../../catalogue/contracts/program.js';
 import { kebab, slug } from '../../../../catalogue/plan-parts/names.js';
 import { isKind } from '../../../../model/index.js';
 import type { Link, LinkVariable, Part, Workload } from '../../../../catalogue/plan/types.js';
@@ -8,7 +8,7 @@ import { endpointVariables, variableName, withoutClashes } from './contract.js';
 import { aliasesOf } from './aliases.js';
 import type { ProxyContext } from '../proxy-targets.js';
 import { connectionWarnings } from './omitted-attributes.js';
-import { derivedVariables, generatedVariable, refuseFaults, type Site } from './references.js';
+import { derivedVariables, refuseFaults, type Site } from './references.js';
 
 export type Host = Pick<Part, 'component' | 'name'>;
 
@@ -45,7 +45,7 @@ export function containerVariables<T>(
 
 /** The variables for the references of a program that has `environment`. */
 export function containerReferences(
-  { plan: { architecture: design, parts }, contract, note }: ProxyContext,
+  { plan: { architecture: design, parts }, note }: ProxyContext,
   workload: Workload,
   environment: object,
   { hasNoTls = false } = {},
@@ -59,8 +59,7 @@ export function containerReferences(
     names: new Set(Object.keys(environment)),
     prefixesOf: (callee) => [parts.get(callee.id)?.name ?? ''],
   };
-  const needsTls = sqlUrlsOf(program, (each) => parts.get(each)?.component).some((each) => generatedVariable(each, 'tls', site));
-  const derived = derivedVariables(id, needsTls && contract.keeps(workload, 'urls') ? { ...program, hasBareUrls: true } : program, site);
+  const derived = derivedVariables(id, program, site);
   for (const warning of connectionWarnings(id, program, site)) note(id, warning, 'action');
   return derived;
 }

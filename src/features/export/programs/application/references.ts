@@ -30,7 +30,7 @@ export function refuseFaults(program: Component, design: Architecture): void {
 }
 
 /** The variables for the references of a program. One that repeats a generated variable is left out. */
-export function derivedVariables(id: string, { templates = [], hasBareUrls }: ContainerProgram, site: Site): DerivedVariable[] {
+export function derivedVariables(id: string, { templates = [] }: ContainerProgram, site: Site): DerivedVariable[] {
   return templates.flatMap(([name, template]) => {
     const parts = template.map((part): Operand & { readonly isGenerated: boolean } => {
       if (typeof part === 'string') return { terms: [part], isGenerated: false };
@@ -40,10 +40,7 @@ export function derivedVariables(id: string, { templates = [], hasBareUrls }: Co
       if (terms)
         return {
           terms,
-          parameter:
-            attribute === 'url'
-              ? (celeryParameterOf(name, callee, site) ?? (hasBareUrls ? undefined : tlsParameterOf(callee, site)))
-              : undefined,
+          parameter: attribute === 'url' ? (celeryParameterOf(name, callee, site) ?? tlsParameterOf(callee, site)) : undefined,
           isGenerated: [component, ...site.prefixesOf(callee)].some((each) => variableName(each, attribute) === name),
         };
       const others = callee ? attributesOf(callee.lineage).filter((each) => termsOf(callee, each, site)) : [];

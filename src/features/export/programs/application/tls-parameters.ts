@@ -24,7 +24,7 @@ export function withTlsParameters(operands: readonly Operand[]): VariableTerm[] 
 
 /** The notes on URLs whose parameter only some drivers of the engine know. */
 export function tlsParameterNotes(program: ContainerProgram, design: Architecture): string[] {
-  const templates = (program.hasBareUrls ? [] : (program.templates ?? [])).filter(([, parts]) => !statesMode(parts));
+  const templates = (program.templates ?? []).filter(([, parts]) => !statesMode(parts));
   return [...new Set(sqlUrlsOf({ ...program, templates }, (id) => componentAt(design, id)))].flatMap(({ id, properties }) => {
     const mode = wireProtocolOf(properties.engine).tlsMode;
     if (!mode?.hasOtherNames) return [];

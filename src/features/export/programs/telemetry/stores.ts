@@ -75,7 +75,7 @@ export function tempoConfig(view: ComponentView<'tempo'>, data: string, bucket: 
 }
 
 /** Without a database that it can reach, Jaeger stores traces in Badger. */
-export function jaegerConfig(view: ComponentView<'jaeger'>, site: TelemetrySite, data: string, ignoresStore = false): Configuration {
+export function jaegerConfig(view: ComponentView<'jaeger'>, site: TelemetrySite, data: string): Configuration {
   const retention = duration(view.retention);
   const backendAt = ({ api, host, port, component }: Peer): Configuration | undefined => {
     if (api === 'cql')
@@ -98,7 +98,7 @@ export function jaegerConfig(view: ComponentView<'jaeger'>, site: TelemetrySite,
     return { elasticsearch: { server_urls: [`http://${host}:${port}`] } };
   };
   const badger = { ephemeral: false, directories: { keys: `${data}/keys`, values: `${data}/values` }, ttl: { spans: retention } };
-  const [backend = { badger }] = connections(view.id, view.store === undefined || ignoresStore ? [] : [view.store], site, backendAt);
+  const [backend = { badger }] = connections(view.id, view.store === undefined ? [] : [view.store], site, backendAt);
   return {
     receivers: { otlp: OTLP_RECEIVER },
     exporters: { jaeger_storage_exporter: { trace_storage: 'traces' } },

@@ -13,7 +13,7 @@ import { programContainer, storeContainer, type ComponentContainer, type Compose
 
 export function containersOf(
   { parts, workloads, stores }: NeutralPlan,
-  standIn: string | null,
+  standIn: string,
   note: Project['note'],
 ): Map<string, ComponentContainer> {
   const containers = new Map<string, ComponentContainer>();

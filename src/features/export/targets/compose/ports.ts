@@ -22,8 +22,7 @@ export function publishPorts(project: Project): Map<string, number> {
         Object.hasOwn(project.services, name) && (hasUsers || isKind(component, 'grafana') || isKind(component, 'jaeger')),
     )
     .map((part) => ({ ...part, settings: replicaProxy(part, project) }))
-    // Earlier versions gave replicas no port, and the other ports must not move.
-    .filter(({ settings }) => settings === null || !project.hasPlaceholders)
+    // The proxies of replicas come last, so that they move no other port.
     .sort((a, b) => Number(a.settings !== null) - Number(b.settings !== null));
   for (const [index, { id, name, settings }] of opened.entries()) {
     const host = settings ? partHost(name, 'replicas') : name;

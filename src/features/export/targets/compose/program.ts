@@ -29,7 +29,7 @@ export function programService(project: Project, workload: Workload, { image, ..
     project.secrets.add(key);
     return settingText({ secret: key });
   };
-  const values = { text: unexpanded, secret, linked: project.hasPlaceholders ? {} : resourceVariables(project, workload) };
+  const values = { text: unexpanded, secret, linked: resourceVariables(project, workload) };
   const environment = containerVariables(workload, generated, callees, values, (message) => {
     project.note(id, message);
   });
@@ -55,7 +55,7 @@ export function addressesOf(project: Project, ids: readonly string[], end = 'ADD
   return Object.fromEntries(ids.map((id) => [variableName(project.hostOf(id), end), addressOf(project, id)]));
 }
 
-/** Released exports let an image write everywhere, so only `writable` restricts it. */
+/** An image may write everywhere, unless the design states `writable`. */
 function fileSystemOf({ component, program }: Workload): Pick<ComposeService, 'read_only' | 'tmpfs'> {
   if (program.hasWritableRoot || !isSet(component, 'writable')) return {};
   // The volumes of the other targets also allow every user to write, and programs to run.

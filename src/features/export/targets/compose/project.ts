@@ -1,6 +1,5 @@
 import type { Architecture } from '../../../../model/index.js';
 import type { NeutralPlan } from '../../../../catalogue/plan/types.js';
-import type { KeptContract } from '../../../../catalogue/plan/kept-contract.js';
 import type { ExportFile } from '../../output/files.js';
 import type { Notes } from '../../output/notes.js';
 import type { ComponentContainer, ComposeService } from './services.js';
@@ -11,9 +10,6 @@ import type { DerivedVariable } from '../../../../catalogue/contracts/program.js
 export interface Project {
   readonly architecture: Architecture;
   readonly plan: NeutralPlan;
-  readonly contract: KeptContract;
-  /** True for a folder that keeps the services of version 0.2 or earlier. */
-  readonly hasPlaceholders: boolean;
   /** By the ID of the component. */
   readonly containers: ReadonlyMap<string, ComponentContainer>;
   /** By host name. */

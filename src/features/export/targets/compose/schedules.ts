@@ -1,6 +1,6 @@
 // Compose has no scheduler. A container sends the requests to servers. A script starts the jobs, so that no container needs the socket of Docker.
 import { scheduleOf } from '../../../../catalogue/contracts/schedule.js';
-import { recordSingleRun, runNote, runVariables, warnOfKeptTasks } from '../../../../catalogue/plan-parts/runs.js';
+import { recordSingleRun, runNote, runVariables } from '../../../../catalogue/plan-parts/runs.js';
 import { viewOf } from '../../../../catalogue/contracts/view.js';
 import type { Part, Workload } from '../../../../catalogue/plan/types.js';
 import { unexpanded } from '../../programs/application/containers.js';
@@ -9,11 +9,10 @@ import { after, amend, isRunning, portOf, type Project } from './project.js';
 import { shellCommand } from '../../output/shell.js';
 
 export function addSchedules(project: Project): void {
-  const { plan, contract, note } = project;
+  const { plan, note } = project;
   // With this variable, the stand-in of a job stays and waits for requests.
   for (const { name, runs, program } of plan.workloads.values())
-    if (runs === 'job' && program.image === null && !project.hasPlaceholders)
-      amend(project, name, { environment: { STAND_IN_SCHEDULES: '0' } });
+    if (runs === 'job' && program.image === null) amend(project, name, { environment: { STAND_IN_SCHEDULES: '0' } });
   for (const schedule of plan.schedules.values()) {
     const servers: Part[] = [];
     const jobs: Workload[] = [];
@@ -22,7 +21,6 @@ export function addSchedules(project: Project): void {
       const target = workload ?? plan.entries.get(id);
       if (!target || !isRunning(project, id))
         note(schedule.id, `It does not call \`${id}\`: a schedule reaches only programs here.`, 'broken');
-      else if (contract.keeps(target, 'schedule')) continue;
       // Without an image, the service runs a server in place of the job.
       else if (workload?.runs === 'job' && workload.program.image !== null) jobs.push(workload);
       else servers.push(target);
@@ -54,25 +52,17 @@ function addRequests(project: Project, schedule: Part, every: number | null, ser
   );
 }
 
-/** Maximum number of containers of one job on one machine. */
-const MAX_CONTAINERS = 10;
-
-function startsOf({ contract, note }: Project, { id, component }: Part, job: Workload): string[] {
+function startOf({ note }: Project, { id, component }: Part, job: Workload): string {
   const run = scheduleOf(viewOf<'schedule'>(component));
   const start = (...options: string[]): string => shellCommand(['docker', 'compose', 'run', '--rm', '-T', ...options, job.name]);
-  if (run.count === 1) return [start()];
-  if (contract.keeps(job, 'tasks')) {
-    const length = Math.min(MAX_CONTAINERS, run.count, run.concurrency ?? Infinity);
-    warnOfKeptTasks(run, length, length, note.bind(null, id));
-    return Array.from({ length }, () => start());
-  }
+  if (run.count === 1) return start();
   note(id, runNote(run, job.id));
-  return [start(...Object.entries(runVariables(run)).flatMap(([name, value]) => ['-e', `${name}=${value}`]))];
+  return start(...Object.entries(runVariables(run)).flatMap(([name, value]) => ['-e', `${name}=${value}`]));
 }
 
 function addJobs(project: Project, schedule: Part, every: number | null, jobs: readonly Workload[]): void {
   const path = `schedules/${schedule.name}.sh`;
-  const starts = jobs.flatMap((job) => startsOf(project, schedule, job));
+  const starts = jobs.map((job) => startOf(project, schedule, job));
   project.files.push({ path, text: `${loopOf(schedule, every, `(${starts.join(' & ')} & wait)`)}\n` });
   const purpose = every === null ? 'for its single run' : 'and leave it running';
   project.note(schedule.id, `Run \`sh ${path}\` in this folder after the start, ${purpose}.`, 'step');
@@ -83,18 +73,18 @@ function addJobs(project: Project, schedule: Part, every: number | null, jobs: r
 }
 
 /** True for a job with one container for all requests of a run. */
-export function doesWholeRuns({ plan, contract }: Project, id: string): boolean {
+export function doesWholeRuns({ plan }: Project, id: string): boolean {
   const job = plan.workloads.get(id);
   if (job?.runs !== 'job' || job.program.image === null) return false;
   const hasSeveral = ({ targets, component }: Part): boolean => targets.includes(id) && scheduleOf(viewOf<'schedule'>(component)).count > 1;
-  return [...plan.schedules.values()].some(hasSeveral) && !contract.keeps(job, 'schedule') && !contract.keeps(job, 'tasks');
+  return [...plan.schedules.values()].some(hasSeveral);
 }
 
 /** Whole seconds; null for a single run. */
-function intervalOf({ contract, note }: Project, schedule: Part): number | null {
+function intervalOf({ note }: Project, schedule: Part): number | null {
   const { id, component } = schedule;
   const run = scheduleOf(viewOf<'schedule'>(component));
-  recordSingleRun(run, () => contract.wasSingle(schedule), note.bind(null, id));
+  recordSingleRun(run, note.bind(null, id));
   const wanted = run.every;
   if (wanted === null) return null;
   const every = Math.max(1, Math.round(wanted));

@@ -85,23 +85,20 @@ const CPU_PERIOD = 100_000;
 /** Maximum memory of a cache on one machine. */
 const MAX_CACHE_MEMORY = 512 * MIB;
 
-/** A server that returns the request. */
-const PLACEHOLDER_IMAGE = 'traefik/whoami:v1.11.0';
-
-/** `standIn` is the image for a program without one, or null for the placeholder. */
+/** `standIn` is the image for a program without one. */
 export function programContainer(
   { component, name, replicas, program: { image, command, port } }: Workload,
-  standIn: string | null,
+  standIn: string,
 ): ComponentContainer {
   const cpus = cpuLimitOf(component);
   return {
     service: {
-      image: `\${${variableName(name, 'IMAGE')}:-${image ?? standIn ?? PLACEHOLDER_IMAGE}}`,
+      image: `\${${variableName(name, 'IMAGE')}:-${image ?? standIn}}`,
       ...(command.length > 0 && { command: command.map(unexpanded) }),
       environment: {
         PORT: String(port),
         ...(emitsMetrics(component) && { METRICS_PORT: String(METRICS_PORT) }),
-        ...(image === null && (standIn === null ? { WHOAMI_PORT_NUMBER: String(port) } : standInVariables(component))),
+        ...(image === null && standInVariables(component)),
       },
       ...(cpus === undefined && quotaOfCores(component)),
       deploy: { replicas: Math.max(1, replicas), ...(cpus !== undefined && { resources: { limits: { cpus: String(cpus) } } }) },

@@ -14,9 +14,6 @@ const MAX_PROCESSES = 48;
 /** The replicas of each program in a design with more. */
 const FEW_REPLICAS = 3;
 
-/** Exports without local processes had at most three replicas, and their owners may have edited that number. */
-export const KEEPS_FEW = 'replicas=three';
-
 function replicasOf(component: Component | null): number {
   return component && isApplication(component) ? Number(component.properties.replicas) : 0;
 }
@@ -26,7 +23,7 @@ function fits({ components }: Architecture): boolean {
 }
 
 /** The design whose programs run. Each difference in their number that the factor does not explain gets a note. */
-export function onOneMachine(design: Architecture, shrink: number, keepsFew: boolean, note: Notes['note']): Architecture {
+export function onOneMachine(design: Architecture, shrink: number, note: Notes['note']): Architecture {
   const small = shrunkDesign(design, shrink);
   if (shrink > 1)
     note(design.name, `Its load and its machines are divided by ${shrink}. Export the load test with \`--shrink ${shrink}\` too.`);
@@ -40,16 +37,15 @@ export function onOneMachine(design: Architecture, shrink: number, keepsFew: boo
         ),
       ),
     );
-  if (fits(small) && !keepsFew) return small;
+  if (fits(small)) return small;
   const factors = [1, 10, 100, 1000, 10_000].flatMap((power) => [2 * power, 5 * power, 10 * power]);
   const needed = factors.find((factor) => factor > shrink && fits(shrunkDesign(design, factor)));
-  const release = keepsFew ? ` The folder keeps this limit of earlier exports until you delete \`${KEEPS_FEW}\` from .spandrel.json.` : '';
   const advice = needed === undefined ? '' : ` With \`--shrink ${needed}\`, the load and the machines fit together.`;
   const components = small.components.map((component) => {
     if (replicasOf(component) <= FEW_REPLICAS) return component;
     note(
       component.id,
-      omitting(`It has ${FEW_REPLICAS} replicas here instead of ${replicasOf(component)}, under the same load.${advice}${release}`),
+      omitting(`It has ${FEW_REPLICAS} replicas here instead of ${replicasOf(component)}, under the same load.${advice}`),
       'action',
     );
     return withProperty(component, 'replicas', FEW_REPLICAS);

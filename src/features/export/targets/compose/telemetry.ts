@@ -16,8 +16,8 @@ import { after, amend, type Project } from './project.js';
 import type { ComposeService } from './services.js';
 import { addThanos } from './thanos.js';
 
-/** Returns the files in `monitoring/`. `portOffset` separates environments. The stores `onVolume` ignore their `store`. */
-export function addTelemetry(project: Project, portOffset: number, onVolume: ReadonlySet<string>): ExportFile[] {
+/** Returns the files in `monitoring/`. `portOffset` separates environments. */
+export function addTelemetry(project: Project, portOffset: number): ExportFile[] {
   const { architecture, services, hostOf, note } = project;
   const running = architecture.components.filter(({ id }) => Object.hasOwn(services, hostOf(id)));
   const site: TelemetrySite = {
@@ -31,7 +31,7 @@ export function addTelemetry(project: Project, portOffset: number, onVolume: Rea
     if (!isApplication(component) && emits(component, 'traces')) note(component.id, 'It sends no traces here. Only your own programs do.');
   }
   const readForward = forwardLogs(project, running, site, PORTS.forward + portOffset);
-  const monitoring: MonitoringSite = { ...site, readForward, onVolume, assumesTools: false };
+  const monitoring: MonitoringSite = { ...site, readForward, assumesTools: false };
   for (const component of running.filter(toolOf)) configure(project, component, monitoring);
   return monitoringOf(monitoring).map(({ path, text }) => ({ path: `monitoring/${path}`, text }));
 }

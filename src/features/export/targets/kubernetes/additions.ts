@@ -1,5 +1,4 @@
 import { isKind, type Component } from '../../../../model/index.js';
-import { sum } from '../../../../base/index.js';
 import { toolOf } from '../../programs/telemetry/site.js';
 import { callersOf } from './policies.js';
 import type { Site } from './site.js';
@@ -23,7 +22,7 @@ export function withAdditions(site: BasicSite, around: Surroundings): Site {
     .filter(({ own }) => own)
     .map(({ id, scaling, replicas, starts }) => ({
       id,
-      maxPods: starts ? sum(starts.map(({ count }) => count)) : (scaling?.max ?? replicas),
+      maxPods: starts?.length ?? scaling?.max ?? replicas,
       targets: around.behind(id),
     }));
   const volumes = volumesOf([...servers, ...batches], around);

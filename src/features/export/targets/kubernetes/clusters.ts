@@ -1,10 +1,8 @@
 import type { Component } from '../../../../model/index.js';
 import { regionOf } from '../../../../catalogue/contracts/primitives/network-distance.js';
 import { viewOf } from '../../../../catalogue/contracts/view.js';
-import { KeptContract } from '../../../../catalogue/plan/kept-contract.js';
-import { KeptSizes } from '../../../../catalogue/plan/kept-sizes.js';
 import type { NeutralPlan, Part } from '../../../../catalogue/plan/types.js';
-import { fileName, kebab, slug } from '../../../../catalogue/plan-parts/names.js';
+import { fileName } from '../../../../catalogue/plan-parts/names.js';
 import { Notes } from '../../output/notes.js';
 import { isStandIn } from '../../programs/stand-in/workloads.js';
 import type { EarlierFolder } from './earlier-folder.js';
@@ -13,7 +11,6 @@ import type { KubernetesObject, Named } from './objects.js';
 import { encryptsVolumes } from './storage-class.js';
 import type { ExternalStore } from './stores/external.js';
 import type { Context, OperatedStore } from './stores/store.js';
-import { hasSuspendedStart } from './schedule.js';
 import type { Workload } from './workload.js';
 
 /** The parts of a plan in Kubernetes, by ID, before they are divided into regions. */
@@ -27,8 +24,6 @@ export class Clusters extends Notes {
   /** The pods that users call from inside the network. */
   readonly withPrivateUsers = new Set<string>();
   readonly leftOut: string[] = [];
-  readonly sizes: KeptSizes;
-  readonly contract: KeptContract;
 
   constructor(
     readonly plan: NeutralPlan,
@@ -36,9 +31,6 @@ export class Clusters extends Notes {
     private readonly hasStandIns: boolean,
   ) {
     super();
-    const hadImage = (part: Part): boolean => earlier.wasDeployed(part) && !this.isStandIn(part);
-    this.sizes = new KeptSizes(earlier.kept.sizes, (key) => earlier.hasFile(kebab(key)), this.note);
-    this.contract = new KeptContract(earlier.kept, hadImage, this.note, (schedule) => hasSuspendedStart(earlier.objects, schedule));
   }
 
   isStandIn({ component }: Part): boolean {
@@ -58,7 +50,6 @@ export class Clusters extends Notes {
       named: { id, kind, name, source: fileName(nameSource.file) },
       earlier,
       encrypts: encryptsVolumes(component, earlier),
-      keepsSize: () => this.sizes.keeps(id, slug(name), 'size'),
       zones: region ? viewOf<'region'>(region).zones : null,
       note: (message, warning, harm) => {
         this.note(id, message, warning, harm);

@@ -67,7 +67,7 @@ function addExisting(clusters: Clusters, { id, component }: Part): void {
 
 function addProgram(clusters: Clusters, planned: Workload): void {
   const context = clusters.contextOf(planned.component);
-  const workload = application({ ...planned, runs: modeOf(clusters, planned) }, context);
+  const workload = application({ ...planned, runs: modeOf(planned) }, context);
   const running = clusters.isStandIn(planned) ? asStandIn(workload, planned.component) : workload;
   clusters.workloads.set(planned.id, clusters.earlier.withHeldReplicas(running, context));
   for (const note of planned.notes) context.note(note, note.warning);
@@ -76,10 +76,8 @@ function addProgram(clusters: Clusters, planned: Workload): void {
 }
 
 /** A consumer with a `port` or a `liveness` is probed like a server. */
-function modeOf({ contract }: Clusters, workload: Workload): Workload['runs'] {
-  const { runs, component, probes } = workload;
-  if (runs === 'server' || (runs === 'consumer' && (isSet(component, 'port') || probes.liveness))) return 'server';
-  return contract.keeps(workload, runs === 'job' ? 'schedule' : 'port') ? 'server' : runs;
+function modeOf({ runs, component, probes }: Workload): Workload['runs'] {
+  return runs === 'consumer' && (isSet(component, 'port') || probes.liveness) ? 'server' : runs;
 }
 
 /** Adds a store through its operator, or as an external one. Only Redis may be a single pod. */
@@ -90,7 +88,7 @@ function addStore(clusters: Clusters, store: Store): void {
   const context = clusters.contextOf(component);
   for (const note of unreplicatedNotes(component)) context.note(note, 'action');
   const runner = statedOperatorOf(component) === 'provider' ? undefined : engineOfComponent(component)?.kubernetes;
-  const operated = runner !== 'pod' && (clusters.earlier.keptPod(software, context) ?? operatedStore(clusters, store, software, runner));
+  const operated = runner !== 'pod' && operatedStore(clusters, store, software, runner);
   if (operated) clusters.stores.set(id, operated);
   else if (runner === 'pod') clusters.workloads.set(id, cache(component, software, context));
   else {
@@ -125,7 +123,7 @@ function operatedStore(
   if (runner === 'CloudNativePG') return postgres(viewOf<'sql_database'>(component), context);
   if (runner === 'Strimzi') return kafka(viewOf<'message_queue'>(component), context, queues.map(topicOf));
   if (runner === 'RabbitMQ Cluster Operator') return rabbitmq(viewOf<'message_queue'>(component), context);
-  if (runner === undefined || clusters.earlier.keepsOutside(context)) return null;
+  if (runner === undefined) return null;
   return runner === 'etcd'
     ? etcd(viewOf<'key_value_store'>(component), software, context)
     : solr(viewOf<'search_engine'>(component), context);

@@ -9,7 +9,6 @@ import { ONE_TASK } from '../../../../catalogue/plan-parts/runs.js';
 import type { Clusters } from './clusters.js';
 import type { PodSize } from './objects.js';
 import { timingOf } from './schedule.js';
-import type { OperatedStore } from './stores/store.js';
 import type { Workload } from './workload.js';
 import { routingValues } from '../../../../catalogue/contracts/replica-routing.js';
 import { fixedSharesOf } from '../../../../catalogue/kinds/edge/load_balancer/split.js';
@@ -37,10 +36,10 @@ function valuesOf(clusters: Clusters, component: Component): Values {
   // kube-proxy gives each connection to a random pod of a Service.
   if (workload?.own) return { ...programValues(component, workload), ...routingValues(component, clusters.plan.architecture, 'random') };
   if (workload) return valkeyValues(component);
-  if (store) return part.brokers === null ? storeValues(component, store) : (store.deployed?.() ?? {});
+  if (store) return part.brokers === null ? { ...processorValues(component, store), ...store.deployed?.() } : (store.deployed?.() ?? {});
   if (clusters.plan.entries.has(id)) return entryValues(clusters, component);
   if (clusters.plan.schedules.has(id)) {
-    const { seconds, isSuspended } = timingOf(part, clusters.contract, () => undefined);
+    const { seconds, isSuspended } = timingOf(part, () => undefined);
     const isPaced = clusters.behind(id).every((to) => doesWholeRuns(clusters.workloads.get(to)));
     return { every: isSuspended ? undefined : seconds, ...(!isPaced && { jitter: 0 }) };
   }
@@ -81,11 +80,6 @@ function programValues(component: Component, workload: Workload): Values {
 function valkeyValues(component: Component): Values {
   const view = viewOf<'cache'>(component);
   return { [countName(component)]: 1, shards: 1, ...(isKind(component, 'cache') && view.shards > 1 && { capacity: capacityOf(view) }) };
-}
-
-function storeValues(component: Component, store: OperatedStore): Values {
-  if (!store.keptFile) return { ...processorValues(component, store), ...store.deployed?.() };
-  return { ...processorValues(component, store), [countName(component)]: 1, nodes: 1, shards: 1, backup: false };
 }
 
 function entryValues(clusters: Clusters, component: Component): Values {

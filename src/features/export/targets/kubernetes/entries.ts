@@ -44,7 +44,6 @@ function entryOf(clusters: Clusters, { id, component, incoming }: Part, behind: 
   });
   const design = {
     plan: clusters.plan,
-    contract: clusters.contract,
     note: clusters.note,
     edges: traffic.edges,
     regionOf: (of: string) => clusters.regionOf(of),

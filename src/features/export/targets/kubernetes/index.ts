@@ -4,7 +4,6 @@ import { NO_PREVIOUS_EXPORT } from '../../../../catalogue/plan-parts/previous-ex
 import { Clusters } from './clusters.js';
 import { addComponents } from './components.js';
 import { deploymentOf } from './deployed.js';
-import { migrationNotes } from './earlier-folder.js';
 import { addEntries, closedEntries } from './entries.js';
 import { protectsInClusters } from './protections.js';
 import { containerGuestNotes, playedPart, withUnbuilt } from '../../programs/guests.js';
@@ -27,7 +26,7 @@ export const kubernetesExporter: Exporter = (architecture, { previous, decisions
 function manifestsOf(design: Architecture, clusters: Clusters, standInFiles?: StandInFiles): KubernetesExport {
   const { plan, earlier, notes, noted, warnings, note } = clusters;
   const { architecture } = plan;
-  const { paths, namespace } = earlier;
+  const { namespace } = earlier;
   for (const each of containerGuestNotes(
     design,
     'Its pods run on any node with room for their requests, which can take more nodes than the design has.',
@@ -42,21 +41,17 @@ function manifestsOf(design: Architecture, clusters: Clusters, standInFiles?: St
     return { files: [], notes: [...notes, `${architecture.name}: No component runs in a cluster, so nothing is exported.`] };
   }
   const closed = closedEntries(clusters);
-  const sharesSecret = earlier.sharesSecret(sites, (message) => {
-    note(architecture.name, message);
-  });
   const standIns = standInFiles ? standInFolder(clusters, standInFiles) : [];
   return {
     protects: protectsInClusters(architecture, sites),
     deployment: () => withUnbuilt(deploymentOf(clusters), design),
     files: [
-      ...sites.flatMap((site) => siteFiles(site, namespace, sharesSecret)),
+      ...sites.flatMap((site) => siteFiles(site, namespace)),
       ...standIns,
       { path: 'README.md', text: readme(architecture, sites, notes, namespace) },
     ],
     notes: [
       ...earlier.newSecrets(sites).map((each) => `${architecture.name}: ${each}`),
-      ...(earlier.kept.extras ? [] : sites.flatMap((site) => migrationNotes(site, paths))),
       ...closed.map(({ component, message }) => `${component}: ${message}`),
       ...notes,
     ],
@@ -64,9 +59,7 @@ function manifestsOf(design: Architecture, clusters: Clusters, standInFiles?: St
     warnings: [...closed, ...warnings],
     kept: {
       ...NO_PREVIOUS_EXPORT,
-      sizes: clusters.sizes.entries(),
-      contract: clusters.contract.entries(),
-      extras: [...earlier.extras],
+      fixed: earlier.fixed,
       clusters: sites.map(({ region }) => region),
     },
   };

@@ -1,10 +1,8 @@
-// The objects that an export applies, read from its texts. All versions print them alike, and patterns are much faster than a parser.
-import { groupBy } from '../../../../base/index.js';
-import type { ExportedPart } from '../../programs/host-names.js';
+// The objects that an export applies, read from its texts. Patterns are much faster than a parser.
 
 /** An object, or a Helm release. */
 export interface Applied {
-  /** The name of its region. Empty if the only cluster of an earlier folder has no known one. */
+  /** The name of its region. */
   readonly cluster: string;
   readonly namespace: string;
   /** Its kind with its group, as kubectl takes it: `deployment.apps`. For a release: `helm.CHART`. */
@@ -27,16 +25,6 @@ const SHARED_FILES = new Set(['network-policies', 'pod-monitors']);
 
 const first = (pattern: RegExp, text = ''): string => pattern.exec(text)?.[1] ?? '';
 const nameIn = (text?: string): string => first(/^metadata:\n {2}name: "?([a-z][a-z0-9.-]*)"?$/m, text);
-
-/** The clusters of a folder whose manifest does not list them. Outdated folders can remain, but the README names only the current ones. */
-export function clustersIn(texts: Texts): string[] {
-  const readme = texts.get('README.md') ?? '';
-  const regions = [...texts.keys()]
-    .map((path) => first(/^([a-z0-9-]+)\/kustomization\.yaml$/, path))
-    .filter((region) => region !== '' && readme.includes(`\` | ${region} |`));
-  if (regions.length > 1) return regions;
-  return texts.has('kustomization.yaml') ? [''] : [];
-}
 
 /** `usual` is the namespace of a folder that has lost the file with it. */
 export function inventoryOf(texts: Texts, clusters: readonly string[], usual = ''): AppliedText[] {
@@ -75,22 +63,6 @@ function releasesIn(texts: Texts, folder: string, cluster: string): AppliedText[
 
 export function isRelease({ type }: Applied): boolean {
   return type.startsWith('helm.');
-}
-
-/** The components and the regions of some objects. */
-export function partsOf(all: readonly AppliedText[]): ExportedPart[] {
-  const kindOf = ({ text }: AppliedText): string => first(/^ {4}app\.kubernetes\.io\/component: (.+)$/m, text);
-  const components = [...groupBy(all, ({ owner }) => owner)].flatMap(([name, own]) => {
-    // Earlier versions had no ServiceAccounts, and a ConfigMap depends on the callees.
-    const main = own.find(isRelease) ?? own.find((each) => kindOf(each) !== '' && !['serviceaccount', 'configmap'].includes(each.type));
-    return main ? { name, type: isRelease(main) ? main.type : kindOf(main), text: main.text } : [];
-  });
-  const regions = [...groupBy(all, ({ cluster }) => cluster)].map(([name, own]) => ({
-    name,
-    type: 'region',
-    text: [...new Set(own.map(({ owner }) => owner))].join(),
-  }));
-  return [...components, ...(regions.length > 1 ? regions : [])];
 }
 
 /** The `replicas` of a Deployment; 0 without the field. */

@@ -8,7 +8,6 @@ import type { Decisions } from '../../edits/decisions.js';
 import type { DataLoss } from '../../edits/data-loss.js';
 import type { EarlierFolder } from './earlier-folder.js';
 import { isRelease, type Applied } from './inventory.js';
-import { ACCESS } from './policies.js';
 
 /** The types with data. */
 const STORES: ReadonlyMap<string, string> = new Map([
@@ -72,7 +71,7 @@ export function leftoversOf(earlier: EarlierFolder, current: Current, { acceptLo
   const losses = new Map<Group, DataLoss>();
   for (const group of groups.filter((each) => !forgotten.has(each))) {
     const component = idOf(group.owner);
-    const place = hasRegions && group.cluster !== '' ? ` in ${group.cluster}` : '';
+    const place = hasRegions ? ` in ${group.cluster}` : '';
     const store = group.objects.find(hasData);
     const unused = group.objects.filter((each) => !successorOf(each));
     if (store && !accepted.has(group)) losses.set(group, lossOf(component, store, place, current));
@@ -97,7 +96,7 @@ function successors(before: readonly string[], { objects, clusters }: Current): 
   const byAddress = groupBy(objects, addressOf);
   return (object) => {
     // The only cluster of a folder is the one that the user applies it to, whichever region the design names.
-    const isAnywhere = object.cluster === '' || (before.join() === object.cluster && !clusters.includes(object.cluster));
+    const isAnywhere = before.join() === object.cluster && !clusters.includes(object.cluster);
     return byAddress.get(addressOf(object))?.find(({ cluster }) => isAnywhere || cluster === object.cluster);
   };
 }
@@ -123,12 +122,9 @@ function deletionOf(component: string, objects: readonly Applied[], place: strin
     ),
   ];
   const isStore = objects.some(hasData);
-  const cutOver = objects.some(({ type }) => type === 'ingress.networking.k8s.io')
-    ? `A Gateway with another address replaces its Ingress, which the new network policies block. Before you apply, run \`kubectl label namespace ingress-nginx ${ACCESS.gateway}=true\`. Then move your DNS records. `
-    : '';
   return {
     component,
-    message: `${cutOver}${isStore ? 'The loss of its data is accepted. ' : ''}Objects of an earlier export remain${place}. After the apply, when nothing uses them, run ${commands.map((each) => `\`${each}\``).join(' and ')}.`,
+    message: `${isStore ? 'The loss of its data is accepted. ' : ''}Objects of an earlier export remain${place}. After the apply, when nothing uses them, run ${commands.map((each) => `\`${each}\``).join(' and ')}.`,
     warning: 'action',
     ...(isStore && { harm: 'data' }),
   };

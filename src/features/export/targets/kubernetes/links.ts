@@ -45,8 +45,7 @@ function entryAddresses(clusters: Clusters, { id, links }: PlannedWorkload, acco
 }
 
 /** Regional services are outside the cluster, so the user sets their values. */
-function resourceVariables({ plan, contract }: Clusters, caller: PlannedWorkload, links: readonly Link[]): Variables {
-  if (links.every(({ variables }) => variables.length === 0) || contract.keeps(caller, 'variables')) return {};
+function resourceVariables({ plan }: Clusters, caller: PlannedWorkload, links: readonly Link[]): Variables {
   return linkVariables<Variables[string]>(links, ({ of, end }) => {
     const store = plan.stores.get(of.id);
     const hasOwnQueue = end === 'QUEUE_URL' && store && fansOut(store, plan);

@@ -16,11 +16,7 @@ export function protectsInClusters(design: Architecture, sites: readonly Site[])
   const running = sites.flatMap(({ workloads, stores, volumes, spark, telemetry }) =>
     [workloads, stores, volumes, spark, telemetry.tools].flat(),
   );
-  const singlePods = new Set(
-    sites
-      .flatMap(({ workloads, stores }) => [...workloads.filter(({ own }) => !own), ...stores.filter(({ keptFile }) => keptFile)])
-      .map(({ id }) => id),
-  );
+  const singlePods = new Set(sites.flatMap(({ workloads }) => workloads.filter(({ own }) => !own)).map(({ id }) => id));
   return (protection) => {
     const { name } = protection;
     // A topic has the protections of its brokers.
@@ -79,7 +75,7 @@ function inEntry(protection: Protection, { layer, authentication, isBypassed }: 
 /** The IDs of the components with volumes, each with true for an encrypting class. */
 export function volumeEncryption({ workloads, stores, volumes, telemetry }: Site): (readonly [id: string, encrypts: boolean])[] {
   const owners = [
-    ...stores.map(({ id, objects, keptFile }) => [id, keptFile?.text ?? JSON.stringify(objects([]))] as const),
+    ...stores.map(({ id, objects }) => [id, JSON.stringify(objects([]))] as const),
     ...volumes.map(({ id, claim }) => [id, JSON.stringify(claim)] as const),
     ...telemetry.tools.map(({ id, objects, release }) => [id, JSON.stringify([objects, release])] as const),
   ];

@@ -139,7 +139,7 @@ function controllerOf({ runs, data }: Workload): string {
 }
 
 function podCount({ scaling, replicas, starts }: Workload): string {
-  if (starts) return `${starts.map(({ count }) => count).join(' or ')} for each run`;
+  if (starts) return '1 for each run';
   return scaling ? `${scaling.min} to ${scaling.max}` : String(replicas);
 }
 

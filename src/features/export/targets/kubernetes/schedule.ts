@@ -3,12 +3,10 @@ import { cronFields } from '../../../../catalogue/contracts/cron.js';
 import { viewOf } from '../../../../catalogue/contracts/view.js';
 import type { Part } from '../../../../catalogue/plan/types.js';
 import { scheduleOf } from '../../../../catalogue/contracts/schedule.js';
-import type { KeptContract } from '../../../../catalogue/plan/kept-contract.js';
 import { shorten } from '../../../../catalogue/plan-parts/names.js';
 import { recordSingleRun } from '../../../../catalogue/plan-parts/runs.js';
 import { skipsOverlap } from '../../programs/application/schedules.js';
 import { partHost } from '../../programs/software.js';
-import type { AppliedText } from './inventory.js';
 import type { KubernetesObject, Metadata } from './objects.js';
 
 const MINUTE = 60;
@@ -38,7 +36,6 @@ export interface Timing {
   readonly isSuspended: boolean;
   readonly skipsOverlap: boolean;
   readonly retries: number;
-  readonly concurrency: number | null;
 }
 
 /** The name of a CronJob has at most 52 characters. */
@@ -46,16 +43,10 @@ export function startName(job: string, schedule: Part): string {
   return shorten(partHost(job, schedule.name), 52);
 }
 
-export function hasSuspendedStart(objects: readonly AppliedText[], schedule: Part): boolean {
-  return objects.some(
-    ({ name, owner, text }) => /^ {2}suspend: true$/m.test(text) && [schedule.name, startName(owner, schedule)].includes(name),
-  );
-}
-
-export function timingOf(part: Part, contract: KeptContract, note: (message: NoteText) => void): Timing {
+export function timingOf(part: Part, note: (message: NoteText) => void): Timing {
   const view = viewOf<'schedule'>(part.component);
   const schedule = scheduleOf(view);
-  recordSingleRun(schedule, () => contract.wasSingle(part), note);
+  recordSingleRun(schedule, note);
   const { every } = schedule;
   const wanted = every ?? DAY;
   const { expression, seconds } = cronOf(wanted, view.at);
@@ -67,22 +58,14 @@ export function timingOf(part: Part, contract: KeptContract, note: (message: Not
     isSuspended: every === null,
     skipsOverlap: skipsOverlap(view),
     retries: Math.max(0, ...retries),
-    concurrency: schedule.concurrency,
   };
 }
 
-/** Each run has `count` pods. */
 export function cronJob(
   metadata: Metadata,
-  { expression, seconds, isSuspended, skipsOverlap: skips, retries, concurrency }: Timing,
+  { expression, seconds, isSuspended, skipsOverlap: skips, retries }: Timing,
   template: unknown,
-  count = 1,
 ): KubernetesObject {
-  // Without indexes, the failure of one pod would stop the others.
-  const pods =
-    count > 1
-      ? { completions: count, parallelism: Math.min(count, concurrency ?? count), completionMode: 'Indexed', backoffLimitPerIndex: retries }
-      : { backoffLimit: retries };
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
@@ -94,7 +77,7 @@ export function cronJob(
       concurrencyPolicy: skips ? 'Forbid' : 'Allow',
       // A run that was missed for longer is skipped.
       startingDeadlineSeconds: Math.min(seconds, HOUR),
-      jobTemplate: { spec: { ...pods, template } },
+      jobTemplate: { spec: { backoffLimit: retries, template } },
     },
   };
 }

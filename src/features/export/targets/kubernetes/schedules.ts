@@ -2,16 +2,13 @@ import { viewOf } from '../../../../catalogue/contracts/view.js';
 import type { Part } from '../../../../catalogue/plan/types.js';
 import { scheduleOf } from '../../../../catalogue/contracts/schedule.js';
 import { explaining, omitting } from '../../../../catalogue/plan-parts/note.js';
-import { runNote, runVariables, warnOfKeptTasks } from '../../../../catalogue/plan-parts/runs.js';
+import { runNote, runVariables } from '../../../../catalogue/plan-parts/runs.js';
 import { CURL, JOB_NOTE, requestArguments, scheduleHeader } from '../../programs/application/schedules.js';
 import { standInVariables } from '../../programs/stand-in/workloads.js';
 import type { Clusters } from './clusters.js';
 import { metadata, selector, type Named } from './objects.js';
 import { cronJob, startName, timingOf } from './schedule.js';
 import { OWN_USER, type Start, type Workload } from './workload.js';
-
-/** Maximum number of pods in one run. Our estimate of the room in a cluster. */
-const MAX_PODS = 100;
 
 /** A schedule starts each of its jobs, and calls the servers in the cluster of the first one. */
 export function addSchedules(clusters: Clusters): void {
@@ -43,15 +40,11 @@ function addStart(clusters: Clusters, schedule: Part, job: Workload): void {
   const { note } = clusters.contextOf(schedule.component);
   const standIn = standInOf(clusters, job);
   const run = scheduleOf(viewOf<'schedule'>(schedule.component));
-  const part = clusters.plan.parts.get(job.id);
-  const count = run.count > 1 && part && clusters.contract.keeps(part, 'tasks') ? Math.min(MAX_PODS, run.count) : 1;
-  if (count > 1) warnOfKeptTasks(run, count, Math.min(count, run.concurrency ?? count), note);
-  else if (run.count > 1) note(runNote(run, job.id));
+  if (run.count > 1) note(runNote(run, job.id));
   const start: Start = {
     name: startName(job.name, schedule),
-    timing: timingOf(schedule, clusters.contract, note),
-    count,
-    variables: { ...(standIn && standInVariables(standIn.component, schedule.id)), ...(count === 1 && runVariables(run)) },
+    timing: timingOf(schedule, note),
+    variables: { ...(standIn && standInVariables(standIn.component, schedule.id)), ...runVariables(run) },
   };
   if (start.timing.isSuspended) note(startText(start.name), 'step');
   clusters.workloads.set(job.id, { ...job, starts: [...(job.starts ?? []), start] });
@@ -60,15 +53,14 @@ function addStart(clusters: Clusters, schedule: Part, job: Workload): void {
 
 function addRequests(clusters: Clusters, schedule: Part, servers: readonly Workload[]): void {
   const { named, note } = clusters.contextOf(schedule.component);
-  const timing = timingOf(schedule, clusters.contract, note);
+  const timing = timingOf(schedule, note);
   const run = scheduleOf(viewOf<'schedule'>(schedule.component));
   if (run.spread > 0) note(omitting(explaining(['jitter'], '`jitter` is not exported: all requests of a run are sent at once.')));
   note(
     `A CronJob sends \`POST /\` to ${servers.map(({ name }) => `\`${name}\``).join(' and ')}, which must respond when the work is done.`,
   );
   if (timing.isSuspended) note(startText(named.name), 'step');
-  const hasHeader = servers.some((each) => standInOf(clusters, each)) || !clusters.contract.keeps(schedule, 'header');
-  const args = [...(hasHeader ? scheduleHeader(schedule) : []), ...requestArguments(run, servers)];
+  const args = [...scheduleHeader(schedule), ...requestArguments(run, servers)];
   clusters.callers.push({ named, starts: servers, object: cronJob(metadata(named), timing, curlPod(named, args)) });
 }
 

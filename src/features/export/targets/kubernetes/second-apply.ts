@@ -11,12 +11,12 @@ import type { Protects } from '../../protections/stated.js';
 import type { Decisions } from '../../edits/decisions.js';
 import type { DataLoss } from '../../edits/data-loss.js';
 import { EarlierFolder } from './earlier-folder.js';
-import { inventoryOf, partsOf, type AppliedText } from './inventory.js';
+import { inventoryOf, type AppliedText } from './inventory.js';
 import { leftoversOf } from './leftovers.js';
 import { interruptionsOf } from './interruptions.js';
 
 /** Names of files and policies of the export itself. */
-const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monitors', 'default_deny', 'names'];
+export const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monitors', 'default_deny', 'names'];
 
 export interface KubernetesExport {
   readonly files: ExportFile[];
@@ -36,15 +36,7 @@ type Build = (architecture: Architecture, earlier: EarlierFolder, names: Readonl
 export function afterLastExport(architecture: Architecture, manifest: string | null, decisions: Decisions, build: Build): KubernetesExport {
   const namespace = deploymentName(architecture);
   const earlier = new EarlierFolder(manifest, namespace, decisions.notDeployed);
-  const { names, components, renamed } = hostNames(
-    architecture,
-    earlier.kept.components,
-    {
-      before: partsOf(earlier.objects),
-      after: (each) => partsOf(objectsIn(build(architecture, new EarlierFolder(manifest, namespace), each))),
-    },
-    OWN_NAMES,
-  );
+  const { names, components, renamed } = hostNames(architecture, earlier.kept.components, OWN_NAMES);
   const built = build(architecture, earlier, names);
   for (const component of architecture.components)
     if (isExisting(architecture, component)) earlier.announced.add(names.get(component.id) ?? '');

@@ -7,7 +7,7 @@ import { PASSWORDS } from './workload.js';
 export const SECRET_KEYS = 'secret-keys.yml';
 
 /** The generator of the Secret with all keys. */
-export const SHARED_SECRET = { name: PASSWORDS, envs: ['secrets.env'] };
+const SHARED_SECRET = { name: PASSWORDS, envs: ['secrets.env'] };
 
 function secretOf(key: string): string {
   return `secret--${kebab(shorten(slug(key), 200))}`;

@@ -7,7 +7,7 @@ import { podMonitor, ruleObjects } from './monitors.js';
 import { protectedFromPruning, type KubernetesObject } from './objects.js';
 import { imageEntries } from './images.js';
 import { callersOf, networkPolicies, type Party } from './policies.js';
-import { SECRET_KEYS, separateSecrets, SHARED_SECRET, withSeparateSecrets } from './secrets.js';
+import { SECRET_KEYS, separateSecrets, withSeparateSecrets } from './secrets.js';
 import { SPARK_FIELDS, type SparkApplication } from './spark.js';
 import type { ExternalStore } from './stores/external.js';
 import type { OperatedStore, Operator } from './stores/store.js';
@@ -45,8 +45,7 @@ const FIELDS = 'kustomize-fields.yml';
 
 /** The keys that the user sets in `secrets.env`. */
 export function secretsOf(site: Site): string[] {
-  const kept = site.stores.flatMap(({ keptFile }) => keptFile?.secrets ?? []);
-  return [...new Set([...podSecretsOf(site), ...kept, ...inputsOf(site.telemetry.tools.map(({ inputs = {} }) => inputs))])];
+  return [...new Set([...podSecretsOf(site), ...inputsOf(site.telemetry.tools.map(({ inputs = {} }) => inputs))])];
 }
 
 /** The keys that the pods of the kustomization read. */
@@ -59,10 +58,9 @@ export function operatorsOf({ stores, spark, telemetry }: Site): Operator[] {
 }
 
 /** The manifests of a site, with their kustomization. */
-export function siteFiles(site: Site, namespace: string, sharesSecret: boolean): ExportFile[] {
+export function siteFiles(site: Site, namespace: string): ExportFile[] {
   const { workloads, stores, entries, parties, spark, telemetry } = site;
   const alerts = ruleObjects({ name: 'missing-data' }, [['missing-data', missingDataRules(site.watched, [])]]);
-  const keptFiles = new Map(stores.flatMap(({ name, keptFile }) => (keptFile ? [[name, keptFile.text] as const] : [])));
   const monitored = [...workloads, ...stores].filter(({ metricsPorts }) => metricsPorts.length > 0);
   const manifests = new Map<string, readonly KubernetesObject[]>([
     [
@@ -70,8 +68,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
       [
         namespaceObject(
           namespace,
-          operatorsOf(site).every(({ restricted }) => restricted) &&
-            [...keptFiles.values()].every((text) => text.includes('runAsNonRoot: true')),
+          operatorsOf(site).every(({ restricted }) => restricted),
         ),
       ],
     ],
@@ -85,14 +82,12 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
     ['network-policies', [...networkPolicies(parties, entries, site.external), ...telemetry.policiesIn(namespace)]],
     [MONITORS, site.isMonitored ? [...monitored.map((each) => podMonitor(each)), ...alerts, ...telemetry.monitors] : []],
   ]);
-  for (const [name, objects] of manifests) if (objects.length === 0 && !keptFiles.has(name)) manifests.delete(name);
+  for (const [name, objects] of manifests) if (objects.length === 0) manifests.delete(name);
   const forCharts = telemetry.tools.some(({ inputs }) => inputs)
     ? [{ name: TELEMETRY_INPUTS, envs: ['secrets.env'], options: { disableNameSuffixHash: true } }]
     : [];
   const secrets = secretsOf(site);
-  const { generators, replacements } = sharesSecret
-    ? { generators: [SHARED_SECRET], replacements: [] }
-    : separateSecrets(podSecretsOf(site).sort());
+  const { generators, replacements } = separateSecrets(podSecretsOf(site).sort());
   const print = (object: KubernetesObject): string => yaml(replacements.length > 0 ? withSeparateSecrets(object) : object);
   const gatewayClass = { target: { kind: 'Gateway' }, patch: `- { op: replace, path: /spec/gatewayClassName, value: ${GATEWAY_CLASS} }` };
   const providers = entries.flatMap(providerPatches);
@@ -112,7 +107,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
   };
   return [
     { path: 'kustomization.yaml', text: yaml(kustomization) },
-    ...[...manifests].map(([name, objects]) => ({ path: `${name}.yaml`, text: keptFiles.get(name) ?? objects.map(print).join('---\n') })),
+    ...[...manifests].map(([name, objects]) => ({ path: `${name}.yaml`, text: objects.map(print).join('---\n') })),
     ...(replacements.length > 0 ? [{ path: SECRET_KEYS, text: yaml(replacements) }] : []),
     ...providers.map(({ path, text }) => ({ path: `${path}.example`, text })),
     ...telemetryFiles(telemetry),

@@ -17,10 +17,10 @@ export function sitesOf(clusters: Clusters): Site[] {
   const running = [...clusters.workloads.keys(), ...clusters.stores.keys()];
   const others = components.filter(addsPods).map(({ id }) => id);
   const regions = [...new Set((running.length > 0 ? running : others).map((id) => clusters.regionOf(id)))];
-  const isMonitored = plan.architecture.components.some(wantsMetrics) || earlier.keepsMonitors();
+  const isMonitored = plan.architecture.components.some(wantsMetrics);
   return regions.map((region, index) => {
     const basic = { ...siteOf(clusters, region, regions.length > 1), isMonitored };
-    const site = withAdditions(basic, {
+    return withAdditions(basic, {
       architecture: { ...plan.architecture, components },
       namespace: earlier.namespace,
       traffic: plan.traffic,
@@ -29,9 +29,6 @@ export function sitesOf(clusters: Clusters): Site[] {
       behind: (id) => clusters.behind(id),
       callees: (id, targets) => clusters.callees(id, targets, region),
     });
-    for (const { component } of [...site.volumes, ...site.spark, ...site.telemetry.tools].flatMap(({ id }) => plan.parts.get(id) ?? []))
-      earlier.announce(clusters.contextOf(component));
-    return site;
   });
 }
 
@@ -73,9 +70,6 @@ function siteOf(clusters: Clusters, place: Component | null, hasFolder: boolean)
         calls: starts.map(({ name }) => name),
       })),
     ],
-    watched: [
-      ...workloads.filter(({ id, own, runs }) => !own || (instrumented.has(id) && runs !== 'job')),
-      ...stores.filter(({ keptFile }) => !keptFile),
-    ].map(({ id }) => id),
+    watched: [...workloads.filter(({ id, own, runs }) => !own || (instrumented.has(id) && runs !== 'job')), ...stores].map(({ id }) => id),
   };
 }

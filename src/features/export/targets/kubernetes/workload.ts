@@ -44,7 +44,6 @@ export interface Workload extends Running {
 export interface Start {
   readonly name: string;
   readonly timing: Timing;
-  readonly count: number;
   readonly variables: Readonly<Record<string, string>>;
 }
 
@@ -71,9 +70,7 @@ export function objectsOf(workload: Workload): KubernetesObject[] {
 function controllers(workload: Workload): KubernetesObject[] {
   const { runs, data, starts = [] } = workload;
   if (runs !== 'job') return [data === null ? deployment(workload) : statefulSet(workload)];
-  return starts.map(({ name, timing, count, variables }) =>
-    cronJob(metadata(workload, name), timing, podTemplate(workload, variables), count),
-  );
+  return starts.map(({ name, timing, variables }) => cronJob(metadata(workload, name), timing, podTemplate(workload, variables)));
 }
 
 function plainSettings({ environment }: Workload): Readonly<Record<string, string>> {

@@ -128,7 +128,7 @@ export function cache(component: Component, software: ContainerSoftware, context
     port: software.port,
     replicas: 1,
     scaling: null,
-    cpu: storeSize(component, context).cpu,
+    cpu: storeSize(component).cpu,
     memory: Math.max(64, Math.ceil((capacity * HEADROOM) / MIB)),
     environment: { REDISCLI_AUTH: password },
     metricsPorts: exporter ? [exporter.port] : [],

@@ -33,7 +33,6 @@ export function monitoringFiles(architecture: Architecture): { files: ExportFile
     hostOf: (component, role) => partHost(host(component), role),
     note,
     readForward: new Set(),
-    onVolume: new Set(),
     assumesTools: true,
   });
   return { files, notes, noted };

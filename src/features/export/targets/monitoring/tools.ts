@@ -17,8 +17,6 @@ import { dashboard } from './dashboard.js';
 export interface MonitoringSite extends TelemetrySite {
   /** IDs of the components that Docker sends logs to. */
   readonly readForward: ReadonlySet<string>;
-  /** IDs of the stores that ignore their `store`. */
-  readonly onVolume: ReadonlySet<string>;
   /** True if an Alertmanager and a collector run even when the design has none. */
   readonly assumesTools: boolean;
 }
@@ -38,8 +36,8 @@ export function folderOf(component: Component, architecture: Architecture): stri
 }
 
 /** The `store` of a tool, if the site has it. */
-export function storeOf({ id, properties: { store } }: Component, site: MonitoringSite): Component | null {
-  const component = typeof store === 'string' && !site.onVolume.has(id) ? componentAt(site.architecture, store) : null;
+export function storeOf({ properties: { store } }: Component, site: MonitoringSite): Component | null {
+  const component = typeof store === 'string' ? componentAt(site.architecture, store) : null;
   return component && site.hostOf(component) !== null ? component : null;
 }
 
@@ -70,7 +68,7 @@ export function toolFiles(tool: Exclude<Tool, 'prometheus'>, component: Componen
     case 'tempo':
       return file(tempoConfig(viewOf<typeof tool>(component), data, bucket));
     case 'jaeger':
-      return file(jaegerConfig(viewOf<typeof tool>(component), site, data, site.onVolume.has(component.id)));
+      return file(jaegerConfig(viewOf<typeof tool>(component), site, data));
     case 'thanos':
       return file(objectStoreConfig(bucket ?? THANOS_BLOCKS));
     case 'alertmanager':

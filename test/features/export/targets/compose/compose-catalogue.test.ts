@@ -2,13 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ComposeService } from '../../../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture } from '../../../../../src/features/export/index.js';
-import { manifestText } from '../../../../../src/features/export/folder/manifest.js';
 import { at } from '../kubernetes/cluster.js';
 import { design } from '../../design.js';
 import { WHOLE_CATALOGUE } from '../../whole-catalogue.js';
 
-async function project(text: string, previous: string | null = null) {
-  const exported = exportArchitecture(await design(text), 'compose', previous);
+async function project(text: string) {
+  const exported = exportArchitecture(await design(text), 'compose');
   const read = (name: string): unknown => parse(exported.files.find(({ path }) => path === name)?.text ?? '');
   return {
     ...exported,
@@ -161,17 +160,4 @@ test.each([
   ['app_server a file_storage s', 's: It is not exported'],
 ])('%s has one note', async (text, note) => {
   expect((await project(text)).notes.filter((each) => each.startsWith(note))).toHaveLength(1);
-});
-
-test('A Loki of an earlier folder keeps its data on its volume, and a new one keeps its bucket', async () => {
-  const text = 'object_storage b loki l { store: b }';
-  const files = new Map([['docker-compose.yml', { sha256: '' }]]);
-  for (const [previous, store] of [
-    [manifestText({ source: '', kept: null, files }), 'filesystem'],
-    [null, 's3'],
-  ]) {
-    const first = await project(text, previous);
-    const second = await project(text, manifestText({ source: '', kept: first.kept, files }));
-    for (const each of [first, second]) expect(each.setting('loki/loki.yml', 'schema_config.configs.0.object_store')).toBe(store);
-  }
 });

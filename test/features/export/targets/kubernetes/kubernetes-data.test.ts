@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { storedFiles } from '../../../../compatibility/stored.js';
 import { exported, find } from './cluster.js';
 
-/** Without its texts, whose objects belong to another design. */
-const RELEASED = JSON.stringify(JSON.parse(storedFiles('kubernetes', '0.1-e3e60a75')['kubernetes/.spandrel.json']), (key, value: unknown) =>
-  key === 'lines' ? undefined : value,
-);
 const STORES = `app_server api
   key_value_store locks { replicas: 5  storage: 4GiB  election_timeout: 300ms }
   search_engine texts { engine: solr  nodes: 4  shards: 6  replicas: 2  heap: 3GiB  storage: 70GiB  refresh_interval: 5s }
@@ -33,22 +28,6 @@ describe('etcd and Solr on Kubernetes', () => {
       TEXTS_ADDRESS: 'texts-solrcloud-common:8983',
     });
   });
-
-  test('stay outside the cluster of a released folder, until their entry is deleted', async () => {
-    const manifest = (kept: unknown): string => JSON.stringify({ ...(JSON.parse(RELEASED) as object), kept });
-    const first = await exported(STORES, RELEASED);
-    for (const { files, warnings } of [first, await exported(STORES, manifest(first.kept))]) {
-      expect(files.get('secrets.env.example')).toMatch(/LOCKS_ADDRESS=.*TEXTS_ADDRESS=/s);
-      // The first export also says that it lacks the earlier texts.
-      expect(warnings.map(({ component, warning }) => `${component} ${warning}`)).toEqual([
-        'locks kept',
-        'texts kept',
-        ...(warnings === first.warnings ? ['design action'] : []),
-      ]);
-    }
-    const { files } = await exported(STORES, manifest({ ...first.kept, extras: ['texts=outside'] }));
-    expect([files.has('locks.yaml'), files.has('texts.yaml')]).toEqual([true, false]);
-  });
 });
 
 describe('A volume', () => {
@@ -73,14 +52,6 @@ describe('A volume', () => {
     for (const name of ['disk', 'files'])
       expect(find(cluster, 'PersistentVolumeClaim', name, 'spec.accessModes')).toEqual(['ReadWriteMany']);
     expect(cluster.warnings).toMatchObject([{ component: 'disk' }]);
-  });
-
-  test('is announced in a released folder', async () => {
-    expect((await exported(disk(1), RELEASED)).warnings).toMatchObject([
-      { component: 'disk', warning: 'action' },
-      { component: 'disk', isUpgrade: true },
-      { message: expect.stringContaining('the earlier text is not known') },
-    ]);
   });
 });
 

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import {
@@ -9,8 +7,7 @@ import {
   type Exported,
   type ExportTarget,
 } from '../../../../../src/features/export/index.js';
-import { pathsIn, textsIn, withTexts } from '../../../../../src/features/export/folder/manifest.js';
-import { storedFiles } from '../../../../compatibility/stored.js';
+import { textsIn } from '../../../../../src/features/export/folder/manifest.js';
 import { exported, find } from './cluster.js';
 import { design } from '../../design.js';
 
@@ -61,9 +58,9 @@ function folder(
   };
 }
 
-/** The folder of an export after its owner has deleted the `extras`. */
-function withoutExtras({ files, kept }: Exported): ReturnType<typeof folder> {
-  return folder('kubernetes', reconcile(files, null, new Map(), { kept: kept && { ...kept, extras: [] } }).manifest.text);
+/** The folder of an export after its owner has deleted the entries of `fixed`. */
+function withoutEntries({ files, kept }: Exported): ReturnType<typeof folder> {
+  return folder('kubernetes', reconcile(files, null, new Map(), { kept: kept && { ...kept, fixed: [] } }).manifest.text);
 }
 
 describe('A Deployment', () => {
@@ -181,7 +178,7 @@ describe('A second export to Kubernetes', () => {
     for (const held of [await into(SCALED), await into(SCALED)]) {
       expect(held.text('api.yaml')).toContain('  replicas: 12');
       expect(held.warned).toContain('kubectl annotate -n day2 deployment/api');
-      expect((await withoutExtras(held)(SCALED)).text('api.yaml')).not.toContain('  replicas:');
+      expect((await withoutEntries(held)(SCALED)).text('api.yaml')).not.toContain('  replicas:');
     }
   });
 
@@ -203,63 +200,17 @@ describe('A second export to Kubernetes', () => {
   });
 });
 
-describe('A folder of a version up to 0.2', () => {
-  const files = { ...storedFiles('kubernetes', '0.1-e3e60a75'), ...storedFiles('compose', '0.1-e3e60a75') };
-  const read = (name: string): string => files[name];
-  const renamed = read('site.arch').replace(/\b(store|cached)\b/g, 'new_$1');
-
-  test('keeps a renamed store, its namespace and its Secret on Kubernetes', async () => {
-    const into = folder('kubernetes', read('kubernetes/.spandrel.json'));
-    for (const next of [await into(renamed), await into(renamed)]) {
-      expect(next.lost).toEqual([]);
-      expect(next.text('kustomization.yaml')).toMatch(/namespace: cached\n.*- store\.yaml/s);
-      expect(next.text('pages.yaml')).toContain('name: passwords');
-      expect((await withoutExtras(next)(renamed)).text('pages.yaml')).toContain('name: secret--pages-password');
-    }
-  });
-
-  test('keeps the volume of a renamed store in Compose', async () => {
-    const into = folder('compose', read('compose/.spandrel.json'));
-    for (const text of [renamed, renamed.replaceAll('new_', 'third_')])
-      expect((await into(text)).text('docker-compose.yml')).toContain('- store:/var');
-    expect((await into('sql_database third_store { engine: mysql }')).losses[0]?.message).toContain('has the files of other software');
-    expect((await into('app_server api')).losses).toMatchObject([
-      { component: 'third_store', message: expect.stringContaining('No service') },
-    ]);
-    expect((await into('app_server api')).lost).toEqual(['store']);
-    expect((await into('app_server api', { acceptLoss: ['store'] })).lost).toEqual([]);
-  });
-});
-
-test('A folder of version 0.1 keeps the single pod of a store, until its entry is deleted', async () => {
-  const read = (name: string): string => readFileSync(path.join(import.meta.dirname, 'single-pod', name), 'utf8').replaceAll('\r\n', '\n');
-  const manifest = JSON.stringify({
-    files: ['kustomization', 'namespace', 'orders'].map((name) => ({ path: `${name}.yaml`, sha256: '' })),
-  });
-  const texts = new Map(pathsIn(manifest).map((name) => [name, read(name)]));
-  const text = 'app_server api  sql_database sales  api -> sales';
-  const first = await folder('kubernetes', withTexts(manifest, texts))(text);
-  const second = await folder('kubernetes', reconcile(first.files, null, new Map(), { kept: first.kept }).manifest.text)(text);
-  for (const next of [first, second]) {
-    expect([next.lost, next.text('orders.yaml')]).toEqual([[], read('orders.yaml')]);
-    expect(next.text('api.yaml')).toMatch(/ORDERS_ADDRESS: orders:5432.*name: passwords\s+key: ORDERS_PASSWORD/s);
-  }
-  expect((await withoutExtras(second)(text)).lost).toEqual(['sales']);
-  texts.set('orders.yaml', read('orders.yaml').replace(/image: .*/, 'image: minio/minio:latest'));
-  expect((await folder('kubernetes', withTexts(manifest, texts))('object_storage orders')).lost).toEqual([]);
-});
-
-test('An upgrade warns of changed settings with both values, and of an Ingress that loses its access', async () => {
-  const { files, kept } = await folder()(SLOW.replace(/liveness.*\n.*/, ''));
-  const earlier = files.map((file) => ({
-    ...file,
-    text: file.text.replace('gateway.networking.k8s.io/v1\nkind: Gateway', 'networking.k8s.io/v1\nkind: Ingress'),
-  }));
-  const into = folder('kubernetes', reconcile(earlier, null, new Map(), { kept: { ...kept!, written: '0.0.1 0' } }).manifest.text);
-  const { warned } = await into(SLOW);
-  expect(warned).toMatch(/api: `Deployment\/api` changes .*maxSurge` from `25%` to 1.*livenessProbe.periodSeconds` from 10 to 30/);
-  expect(warned).toContain('kubectl label namespace ingress-nginx spandrel/gateway=true');
-  expect((await into(SLOW.replace('30s', '20s'))).warned).toBe('');
+test('Compose keeps the volume of a renamed store, and reports its loss until that is accepted', async () => {
+  const into = folder('compose');
+  await into('sql_database store');
+  for (const name of ['new_store', 'third_store'])
+    expect((await into(`sql_database ${name}`)).text('docker-compose.yml')).toContain('- store:/var');
+  expect((await into('sql_database third_store { engine: mysql }')).losses[0]?.message).toContain('has the files of other software');
+  expect((await into('app_server api')).losses).toMatchObject([
+    { component: 'third_store', message: expect.stringContaining('No service') },
+  ]);
+  expect((await into('app_server api')).lost).toEqual(['store']);
+  expect((await into('app_server api', { acceptLoss: ['store'] })).lost).toEqual([]);
 });
 
 test.each([

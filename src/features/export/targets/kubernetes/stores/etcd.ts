@@ -32,7 +32,7 @@ type Store = ComponentView<'key_value_store'>;
 /** etcd as a StatefulSet with a fixed list of members. Version 0.2 of its operator cannot set the size of a pod. */
 export function etcd(view: Store, { image }: ContainerSoftware, context: Context): OperatedStore {
   const { named, note } = context;
-  const size = storeSize(view.component, context);
+  const size = storeSize(view.component);
   const replicas = Math.max(1, view.replication_factor);
   const pods = selector(named);
   const peers = `${named.name}--peers`;

@@ -38,7 +38,7 @@ export interface Topic {
 export function kafka(view: Queue, context: Context, topics: readonly Topic[]): OperatedStore {
   const { named } = context;
   const { name } = named;
-  const size = storeSize(view.component, context);
+  const size = storeSize(view.component);
   const replicas = Math.max(1, view.replicas);
   const tls = wantsTls(view.component);
   const user = `${name}-app`;

@@ -30,7 +30,7 @@ export function postgres(view: Database, context: Context): OperatedStore {
   const { named } = context;
   const { name } = named;
   const pods = { 'cnpg.io/cluster': name };
-  const size = storeSize(view.component, context);
+  const size = storeSize(view.component);
   const replicas = view.replication_factor;
   noteDifferences(view, context);
   const version = keptNumber(context, 'Cluster', 'version', Number(majorVersion(view, context)));

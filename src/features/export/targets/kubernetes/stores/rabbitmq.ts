@@ -20,7 +20,7 @@ const OPERATOR: Operator = {
 export function rabbitmq(view: ComponentView<'message_queue'>, context: Context): OperatedStore {
   const { named } = context;
   const pods = selector(named);
-  const size = storeSize(view.component, context);
+  const size = storeSize(view.component);
   const replicas = keptNumber(context, 'RabbitmqCluster', 'nodes', Math.max(1, view.replicas));
   const of = `${named.name}-default-user`;
   const cluster: KubernetesObject = {

@@ -33,7 +33,7 @@ export function solr(view: Search, context: Context): OperatedStore {
   // The operators add up to 33 characters to the name.
   const name = kebab(shorten(named.name, 30));
   const pods = { 'solr-cloud': name };
-  const size = storeSize(view.component, context);
+  const size = storeSize(view.component);
   const heap = Math.min(Math.ceil(view.heap / MIB), Math.floor(0.75 * size.memory));
   if (heap < view.heap / MIB) note(`Its \`heap\` is ${heap} MiB, three quarters of the memory of its pods.`);
   const login = {

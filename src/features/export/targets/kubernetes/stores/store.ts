@@ -4,8 +4,7 @@ import { explaining, type PlanNote, type NoteText } from '../../../../../catalog
 import { viewOf } from '../../../../../catalogue/contracts/view.js';
 import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objects.js';
 import { machineSizeOf } from '../../../../../catalogue/contracts/deployment/machine.js';
-import { isDeepEqual } from '../../../../../base/index.js';
-import { DEFAULT_TASK, taskSizeOfClass, type TaskSize } from '../../../../../catalogue/plan-parts/container-sizes.js';
+import { DEFAULT_TASK, type TaskSize } from '../../../../../catalogue/plan-parts/container-sizes.js';
 import type { Values } from '../../../../../catalogue/plan/deployed-design.js';
 import { classField } from '../storage-class.js';
 import type { AppliedText } from '../inventory.js';
@@ -20,8 +19,6 @@ export interface Context {
   readonly earlier: readonly AppliedText[];
   /** True if its volumes need a storage class that encrypts. */
   readonly encrypts: boolean;
-  /** True if its pods keep the size of an earlier export. Ask only when the design has another. */
-  readonly keepsSize: () => boolean;
 }
 
 export interface Operator {
@@ -42,8 +39,6 @@ export interface OperatedStore extends Running {
   /** The values of the design that it has in the cluster. */
   readonly deployed?: () => Values;
   readonly objects: (callers: readonly Labels[]) => KubernetesObject[];
-  /** The file of an earlier export that stands for its objects, with its keys of `secrets.env`. */
-  readonly keptFile?: { readonly text: string; readonly secrets: readonly string[] };
 }
 
 export const ZONE = 'topology.kubernetes.io/zone';
@@ -65,14 +60,12 @@ export function ownMachineSize(component: Component): TaskSize | null {
 }
 
 /** The size of a store's pods: that of its machines. */
-export function storeSize(component: Component, context: Context): PodSize {
-  const { type, cores, memory, origin } = machineSizeOf(component);
+export function storeSize(component: Component): PodSize {
+  const { type, cores, memory } = machineSizeOf(component);
   const cpus = cores ?? 1;
   const bytes = type === null ? null : memory;
   const wanted = ownMachineSize(component) ?? { cpu: cpus * 1024, memory: bytes === null ? cpus * DEFAULT_TASK.memory : bytes / 2 ** 20 };
-  // Up to version 0.2, a pod had the nearest size of a Fargate task, and only `instance` changed it.
-  const earlier = ownMachineSize(component) ?? (origin === 'written' ? taskSizeOfClass(type ?? '') : null) ?? DEFAULT_TASK;
-  return podSize(!isDeepEqual(earlier, wanted) && context.keepsSize() ? earlier : wanted);
+  return podSize(wanted);
 }
 
 export function volumeSize(bytes: number): string {

@@ -121,7 +121,7 @@ class Placement {
     const namespace = this.namespaceOf(component);
     const loggers = this.loggers.get(component.id) ?? [];
     const { memory } = machineSizeOf(component);
-    const size = { ...storeSize(component, context), ...(memory !== null && { memory: Math.ceil(memory / MIB) }) };
+    const size = { ...storeSize(component), ...(memory !== null && { memory: Math.ceil(memory / MIB) }) };
     const replicas = Math.max(1, replicaRange({ component }).initial);
     const nameOf = (other: Component): string => this.around.contextOf(other).named.name;
     const site = this.siteIn(namespace);
