@@ -1,3 +1,4 @@
+// `module.enableCompileCache()` is slower than this cache: `check` of a small design took at least 700 ms of processor time with it, and 540 ms here.
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// Merges the lines of a flow by their calls. The textual merge of `node-diff3` failed 3 of the 23 tests of updates, such as for an option on a call.
 import { diffArrays } from 'diff';
 import { codeOf, masked } from './outline.js';
 
