@@ -73,10 +73,6 @@ async function deploymentsOf(name: string): Promise<{ before: Resources; after: 
 for (const name of RECORDS)
   test(`the project of ${name} keeps every store, key and secret`, { tags: name === IN_CI ? [] : ['release'] }, async () => {
     const { before, after } = await deploymentsOf(name);
-      (await import('node:fs')).writeFileSync(
-        `/tmp/t/golden/dump-${name.replace('/', '-')}.json`,
-        JSON.stringify([[...before], [...after]]),
-      );
     expect([...before.values()].filter(({ Type }) => isGuarded(Type)).length).toBeGreaterThan(5);
     expect(listLost(before, after)).toEqual([]);
   });
