@@ -50,8 +50,10 @@ export interface PlanNote {
   readonly warning?: 'kept' | 'action' | 'step' | 'broken' | 'unjudged';
   /** Ranks a warning. Without it, a warning ranks as an outage. */
   readonly harm?: Harm;
-  /** Set for a setting that the migration of a folder drops. Only that export has the note, and no README has it. */
+  /** Set for a setting that the migration of a folder drops. Only that export has the note, and its manifest keeps it for the README. */
   readonly isMigration?: true;
+  /** The message without the details of its component. The console prints it once for all components that share it. */
+  readonly general?: string;
 }
 
 type NoteContent = Pick<

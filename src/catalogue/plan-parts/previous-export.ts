@@ -56,6 +56,8 @@ export interface PreviousExport {
   readonly sensitive?: readonly string[];
   /** The missing protections that the user has accepted, as `KEY.PROTECTION`. */
   readonly accepted?: readonly string[];
+  /** The notes of the folder's migration, as `COMPONENT: MESSAGE`. The README has them until the owner deletes this list. */
+  readonly steps?: readonly string[];
 }
 
 /** The stores of a key before an export changed them. */

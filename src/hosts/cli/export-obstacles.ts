@@ -96,14 +96,13 @@ export function printFixed(fixed: readonly ObstacleJson[], terminal: Terminal): 
   terminal.note(`${fixed.length === 0 ? 'no' : fixed.length} ${fixed.length === 1 ? 'fix' : 'fixes'} applied`);
 }
 
-/** The warnings above them have their reasons. */
-export function printObstacles(obstacles: readonly ObstacleJson[], isTested: boolean, terminal: Terminal): void {
+/** The list that `--suggest` asks for. */
+export function printObstacles(obstacles: readonly ObstacleJson[], terminal: Terminal): void {
   if (obstacles.length === 0) return;
   terminal.note(`${plural(obstacles.length, 'obstacle')} to the export:`);
   for (const each of obstacles) {
     terminal.note(`${placeText(each)}: ${each.title}`);
     for (const edit of each.edits) terminal.note(`  ${edit.needsDecision ? '--fix-all' : '--fix'}: ${editText(edit)}`);
-    if (isTested && each.advice !== null) terminal.note(`  ${each.advice}`);
+    if (each.advice !== null) terminal.note(`  ${each.advice}`);
   }
-  if (!isTested) terminal.note('--suggest prints a tested edit for each, and --fix applies them.');
 }

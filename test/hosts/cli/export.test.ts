@@ -18,7 +18,10 @@ describe('export', () => {
     const refused = await spandrel('export cdk a.arch -o out --strict --format json');
     expect(refused).toMatchObject({ exit: 2, json: { written: [], consequences: [{ about: 'flow', blocking: true }, { about: 'cost' }] } });
     expect(existsSync(path.join(cwd, 'out', 'README.md'))).toBe(false);
-    expect(await spandrel('export cdk a.arch -o out')).toMatchObject({ exit: 4, err: expect.stringMatching(/^warning: The flow `f`/) });
+    expect(await spandrel('export cdk a.arch -o out')).toMatchObject({
+      exit: 4,
+      err: expect.stringMatching(/^[^\n]*judging[^\n]*\nwarning: The flow `f`/),
+    });
     expect((await spandrel('export terraform b.arch -o tf --strict')).exit).toBe(0);
     expect((await spandrel('export k6 b.arch -o load --strict')).exit).toBe(64);
   });
@@ -63,9 +66,7 @@ describe('export', () => {
     writeFileSync(path.join(cwd, 'shop.arch'), SMALL_SHOP.replace('replicas: 20', 'replicas: 24'));
     const refused = await spandrel('export terraform shop.arch -o tf');
     expect(refused.exit).toBe(3);
-    expect(refused.err).toContain('main.tf was edited');
-    expect(refused.out).toContain(`tf${path.sep}main.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n`);
-    expect(refused.out).toMatch(/^ +replicas += var\.small \? 1 : 24$/m);
+    expect(refused.err).toContain('main.tf was edited in lines that the export changes too: 1\n');
     expect(readFileSync(file, 'utf8')).toBe('# mine\n');
 
     expect((await spandrel('export terraform shop.arch -o tf --force')).exit).toBe(0);
@@ -124,22 +125,27 @@ describe('export', () => {
     expect(readFileSync(file, 'utf8')).toMatch(/^# mine\n[\s\S]*\? 1 : 10\n/);
     writeFileSync(file, readFileSync(file, 'utf8').replace('? 1 : 10', '? 2 : 10'));
     expect(await exportWith(12)).toMatchObject({ exit: 3, json: { written: [], conflicts: ['main.tf'] } });
+    const { out } = await spandrel('export terraform a.arch -o tf');
+    expect(out).toMatch(/^tf.main\.tf:\d+\n<{7} your edit\n.*2 : 10\n\|{7} last export\n.*1 : 10\n={7}\n.*1 : 12\n/);
     expect(await exportWith(12, ' --conflict-markers')).toMatchObject({ exit: 3, json: { conflicts: ['main.tf'] } });
     expect(readFileSync(file, 'utf8')).toMatch(/<{7} your edit\n.*2 : 10\n\|{7} last export\n.*1 : 10\n={7}\n.*1 : 12\n>{7} new export\n/);
     expect((await spandrel('export terraform a.arch -o tf')).err).toContain('main.tf still has conflict markers');
   });
 
-  test('shows all differences of an edited file if the manifest is of version 0.1', async () => {
-    const { spandrel, cwd } = workspace({
-      'a.arch': 'web_server w {}',
-      'tf/compute.tf': '# mine\n',
-      'tf/.spandrel.json': JSON.stringify({ version: 1, source: 'a.arch', files: [{ path: 'compute.tf', sha256: '0'.repeat(64) }] }),
-    });
-    const { exit, out, err } = await spandrel('export terraform a.arch -o tf');
+  test('keeps an edited file whose exported text the manifest lacks', async () => {
+    const { spandrel, cwd } = workspace({ 'a.arch': 'web_server w {}' });
+    await spandrel('export terraform a.arch -o tf --no-simulate');
+    const [manifest, main] = ['.spandrel.json', 'main.tf'].map((name) => path.join(cwd, 'tf', name));
+    writeFileSync(
+      manifest!,
+      JSON.stringify(JSON.parse(readFileSync(manifest!, 'utf8')), (key, value) => (key === 'lines' ? undefined : value)),
+    );
+    writeFileSync(main!, '# mine\n');
+    writeFileSync(path.join(cwd, 'a.arch'), 'web_server w { replicas: 5 }');
+    const { exit, err } = await spandrel('export terraform a.arch -o tf --no-simulate');
     expect(exit).toBe(3);
-    expect(err).toContain('compute.tf was edited, and .spandrel.json lacks the exported text');
-    expect(out).toMatch(/^--- tf\/compute\.tf\n\+\+\+ tf\/compute\.tf, exported\n@@ .* @@\n-# mine\n\+resource /m);
-    expect(readFileSync(path.join(cwd, 'tf', 'compute.tf'), 'utf8')).toBe('# mine\n');
+    expect(err).toMatch(/main\.tf was edited, and \.spandrel\.json lacks the exported text.*\n.*--conflict-markers/);
+    expect(readFileSync(main!, 'utf8')).toBe('# mine\n');
   });
 
   test('refuses a damaged or lost manifest, also with --force', async () => {

@@ -122,6 +122,7 @@ const Kept = v.looseObject({
   hosts: v.exactOptional(listOf(PAIR)),
   sensitive: v.exactOptional(listOf(/^\w+\.\w+=/)),
   accepted: v.exactOptional(listOf(/^\w+\../)),
+  steps: v.exactOptional(v.array(v.string())),
   home: v.nullable(Key),
   components: v.pipe(
     v.array(Component),

@@ -3,11 +3,11 @@ import { variantOf, withoutStandbys, type Architecture, type Variant } from '../
 import { ExportRefused } from '../folder/export-lock.js';
 import { choicesFor, type Choices } from '../folder/choices.js';
 import { choicesIn, keptIn, otherSystem } from '../folder/manifest.js';
-import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
+import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { ExportFile } from '../output/files.js';
 import { collisions, isSafePath } from '../output/paths.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
-import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import { noteLine, type PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { Deployment } from '../../../catalogue/plan/deployed-design.js';
 import { withMovedQueues } from '../edits/moved-queues.js';
 import type { MigratedFolder } from '../folder/folder.js';
@@ -113,13 +113,24 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
     decisions,
     steps,
   });
+  const exported = migration ? { ...withMigrationSteps(reviewed, steps, decisions), migrated: migration.folder } : reviewed;
   return {
     target,
     protections,
     noted,
-    exported: migration ? { ...withMigrationSteps(reviewed, steps, decisions), migrated: migration.folder } : reviewed,
+    exported: withSteps(exported, [...(keptIn(previous).steps ?? []), ...(migration ? listPassingNotes(exported, noted) : [])]),
     plan,
     deployment,
     outputOf: (other) => JSON.stringify(exporter(other, decided)),
   };
+}
+
+/** The notes that the next export will not repeat. Those of a migration go into the manifest, because the console may lack the room for them. */
+function listPassingNotes({ notes, warnings }: Exported, noted: readonly PlanNote[]): string[] {
+  const lasting = new Set([...noted, ...warnings.filter(({ warning }) => warning === 'kept' || warning === 'unjudged')].map(noteLine));
+  return notes.filter((note) => !lasting.has(note));
+}
+
+function withSteps(exported: Exported, steps: readonly string[]): Exported {
+  return steps.length === 0 ? exported : { ...exported, kept: { ...(exported.kept ?? NO_PREVIOUS_EXPORT), steps } };
 }

@@ -1,4 +1,5 @@
 // The one owner of the question whether an export is written. The extension imports it, so it imports no exporter.
+import { joinNotes } from '../output/joined-notes.js';
 import { blockingOf } from './differences/consequence.js';
 import type { Exported } from './draft.js';
 import type { ExportRefusal } from './refusals.js';
@@ -51,6 +52,12 @@ export function listAcceptable(reasons: readonly RefusalReason[]): (readonly [ty
     const components = new Set(reasons.flatMap((each) => (each.type === type && each.component !== null ? each.component : [])));
     return components.size > 0 ? [[type, [...components]] as const] : [];
   });
+}
+
+/** Joins the reasons of one type that have the same message. */
+export function joinReasons<R extends RefusalReason>(reasons: readonly R[]): R[] {
+  const named = reasons.filter((each): each is R & { component: string } => each.component !== null);
+  return [...joinNotes(named, ({ type, message }) => `${type} ${message}`), ...reasons.filter(({ component }) => component === null)];
 }
 
 export function describeReason({ component, message }: Pick<RefusalReason, 'component' | 'message'>): string {

@@ -1,24 +1,27 @@
+// The text of `spandrel export`: what was written, what stops it, and the next command. The README of the folder has the rest.
 import path from 'node:path';
-import { variantOf, withVariant } from '../../../model/index.js';
+import type { WrittenExport } from '../../../api/write-export.js';
+import { listed } from '../../../base/index.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { MANIFEST } from '../../../features/export/folder/manifest.js';
 import { isMergeable } from '../../../features/export/folder/reconcile.js';
-import type { WrittenExport } from '../../../api/write-export.js';
-import { shortList } from '../../../base/index.js';
-import { describeReason, listAcceptable, type AcceptableType, type RefusalReason } from '../../../features/export/judgement/gate.js';
 import type { Conflict, Exported } from '../../../features/export/index.js';
-import type { ExportOptions } from '../options.js';
+import { furtherNotes, rankedDifferences, type Difference } from '../../../features/export/judgement/differences/ranking.js';
+import { describeReason, joinReasons, listAcceptable, type AcceptableType } from '../../../features/export/judgement/gate.js';
+import { README } from '../../../features/export/output/files.js';
+import { withVariant } from '../../../model/index.js';
 import { plural } from './findings.js';
-import { jsonText } from './json.js';
-import type { JsonFormats } from './json-formats.js';
-import type { Terminal } from './terminal.js';
-import { unifiedDiff } from './unified-diff.js';
-import { blockingOf } from '../../../features/export/judgement/differences/consequence.js';
-import { furtherNotes, rankedDifferences, withoutRefusals } from '../../../features/export/judgement/differences/ranking.js';
+import { countRows, withNames, type Line, type Report } from './line-limit.js';
 
-/** The result of `spandrel export`. */
 export interface ExportRun extends WrittenExport {
   readonly target: string;
-  readonly obstacles?: Pick<JsonFormats['export'], 'obstacles' | 'fixed'>;
+  /** The name of the folder, from `shortenFolder`. */
+  readonly folder: string;
+  readonly isSystem: boolean;
+  /** The number of obstacles that the command does not list. */
+  readonly obstacles: number;
+  /** Warnings of the command itself, such as one about an option without an effect. */
+  readonly remarks: readonly string[];
 }
 
 /** The end of a sentence that begins with the name of the file. */
@@ -29,122 +32,211 @@ export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
   foreign: 'is not from Spandrel',
 };
 
-/** More written files are only counted, so that the warnings stay on the screen. */
-const LISTED = 10;
-
 const ACCEPTING: Readonly<Record<AcceptableType, string>> = {
   loss: 'To accept the loss: --accept-loss',
   exposure: 'To deploy without the protection: --accept-missing',
   change: 'To accept the change: --accept-change',
 };
 
-/** Prints the consequences, warnings and losses. The refusals end the output. */
-export function printWarnings(exported: Exported, terminal: Terminal): void {
-  const names = (all: readonly { readonly component: string }[]): string => [...new Set(all.map(({ component }) => component))].join(',');
-  const ranked = rankedDifferences(withoutRefusals(exported));
-  const affected = ranked.filter((each) => each.is !== 'consequence').filter((each) => each.is === 'loss' || each.warning === 'kept');
-  for (const each of ranked) {
-    if (each.is === 'loss')
-      for (const line of [`data loss: ${each.component}: ${each.message}`, `  ${each.protection}`, `  ${each.migration}`])
-        terminal.error(line);
-    else if (each.is === 'warning') terminal.error(`warning: ${each.component}: ${each.message}`);
-    else if (each.isBlocking || each.about !== 'cost') terminal.error(`warning: ${each.message}`);
-    else terminal.note(`note: ${each.message}`);
-    if (each === affected.at(-1)) terminal.error(`If the earlier state was exported but never deployed: --not-deployed ${names(affected)}`);
-  }
+/** The first command in the folder of a target. None changes a deployment in the cloud. */
+const FIRST_COMMANDS: ReadonlyMap<string, string> = new Map([
+  ['terraform', 'terraform init'],
+  ['cdk', 'npm install'],
+  ['compose', 'docker compose up --wait'],
+  ['k6', 'k6 run -e BASE_URL=URL load-test.js'],
+]);
+
+/** More written files are only counted. */
+const LISTED_FILES = 10;
+
+const FOLDER_LENGTH = 60;
+
+const error = (text: string): Line => ({ to: 'error', text });
+const note = (text: string): Line => ({ to: 'note', text });
+
+/** The end of a long path. */
+export function shortenFolder(folder: string): string {
+  return folder.length > FOLDER_LENGTH ? `…${folder.slice(1 - FOLDER_LENGTH)}` : folder;
 }
 
-export function printExport(run: ExportRun, { output, format }: ExportOptions, terminal: Terminal): void {
-  if (format === 'json') {
-    terminal.raw(jsonText(jsonOf(run, output)));
-    return;
-  }
-  const { exported, comparison, decision, isWritten } = run;
-  if (decision.outcome === 'refused') {
-    printRefusal(decision.reasons, terminal);
-    return;
-  }
-  const { write, merged, marked, conflicts, unchanged, stale } = comparison;
-  const blocking = blockingOf(exported).length;
-  const { style } = terminal;
-  const inFolder = (name: string): string => path.join(output, name);
-  for (const { path: name } of isWritten ? write : []) {
-    const overlaps = marked.find((each) => each.path === name)?.overlaps;
-    if (overlaps) terminal.error(`✗ ${inFolder(name)} has ${plural(overlaps.length, 'conflict')} between markers`);
-    else if (merged.includes(name)) terminal.line(`${style.good('✓')} ${inFolder(name)}, merged with your edits`);
-    else if (write.length <= LISTED) terminal.line(`${style.good('✓')} ${inFolder(name)}`);
-  }
-  for (const { path: name, edited } of stale)
-    terminal.line(`${style.warning('?')} ${inFolder(name)} is no longer part of the export${edited ? ' and was edited' : ''}`);
-  for (const conflict of conflicts) printDifference(conflict, inFolder(conflict.path), run, terminal);
-  for (const { path: name, cause } of conflicts) terminal.error(`✗ ${inFolder(name)} ${CONFLICT_CAUSES[cause]}`);
-  if (!isWritten) {
-    terminal.error(`Nothing was written. ${remedyFor(conflicts)}`);
-    return;
-  }
-  for (const note of furtherNotes(exported)) terminal.note(`note: ${note}`);
-  const counts = `${withVariant(output, exported)}: ${plural(write.length, 'file')} written, ${unchanged.length} up to date`;
-  if (marked.length > 0) terminal.error(`${counts}. Resolve the conflicts before you deploy.`);
-  else terminal.note(`✓ ${counts}${blocking > 0 ? `; ${plural(blocking, 'warning')} about the deployed system` : ''}`);
-  const lost = [...new Set(exported.losses.map(({ component }) => component))];
-  if (lost.length > 0) terminal.error(`Each export reports a loss until you accept it: --accept-loss ${lost.join(',')}`);
-  const incomplete = [...new Set(exported.omissions?.map(({ component }) => component))];
-  if (incomplete.length > 0) terminal.error(`The export leaves out all or a part of ${shortList(incomplete)}.`);
+export function reportExport(run: ExportRun): Report {
+  const { outcome, reasons } = run.decision;
+  if (reasons.some(({ type }) => type === 'strict')) return reportStrict(run);
+  if (outcome === 'refused') return reportRefusal(run);
+  return run.isWritten ? reportWritten(run) : reportConflicts(run);
 }
 
-/** `printWarnings` has printed the losses. */
-function printRefusal(reasons: readonly RefusalReason[], terminal: Terminal): void {
-  if (reasons.some(({ type }) => type === 'strict')) {
-    terminal.error('Nothing was written. --strict needs a deployment that is known to match the design.');
-    return;
-  }
-  for (const reason of reasons) if (reason.type !== 'loss') terminal.error(`✗ ${describeReason(reason)}`);
+/** The warnings of a refused export would bury its reasons. The export that is written prints them. */
+function reportRefusal({ exported, decision: { reasons }, remarks }: ExportRun): Report {
+  const losses = reasons.some(({ type }) => type === 'loss') ? exported.losses : [];
+  const refusals = joinReasons(exported.refusals);
+  const linesOf = (all: typeof refusals): Line[] => all.map((each) => error(`✗ ${describeReason(each)}`));
   const acceptable = listAcceptable(reasons);
-  terminal.error(`Nothing was written. Change the design${acceptable.length > 0 ? ', or accept the result' : ''}.`);
-  for (const [type, components] of acceptable) terminal.error(`${ACCEPTING[type]} ${components.join(',')}`);
-}
-
-function jsonOf({ target, exported, comparison, decision, isWritten, obstacles }: ExportRun, folder: string): JsonFormats['export'] {
-  const { consequences = [], omissions = [], notes, warnings, losses } = exported;
-  const { write, merged, marked, conflicts, unchanged, stale } = comparison;
-  const paths = (all: readonly { readonly path: string }[]): string[] => all.map((each) => each.path);
   return {
-    target,
-    folder,
-    ...variantOf(exported),
-    outcome: decision.outcome,
-    refusals: decision.reasons,
-    omissions,
-    consequences: consequences.map(({ about, harm, message, isBlocking }) => ({ about, harm, message, blocking: isBlocking })),
-    ...obstacles,
-    written: isWritten ? paths(write) : [],
-    merged: isWritten ? merged : [],
-    unchanged,
-    conflicts: paths([...conflicts, ...marked]),
-    foreign: paths(conflicts.filter(({ cause }) => cause === 'foreign')),
-    stale,
-    notes,
-    warnings: warnings.map(({ component, message }) => ({ component, message })),
-    losses,
+    items: [
+      ...linesOf(refusals.filter(({ type }) => type === 'exposure')),
+      ...rankedDifferences({ losses, warnings: [], notes: [] }).map(describeDifference),
+      ...linesOf(refusals.filter(({ type }) => type !== 'exposure')),
+    ],
+    hints: [...remarks.map(error), ...offerNotDeployed(componentsOf(losses))],
+    end: (hidden) => [
+      ...pointToJson(hidden, 'reason'),
+      error(`Nothing was written. Change the design${acceptable.length > 0 ? ', or accept the result' : ''}.`),
+      ...acceptable.map(([type, components]) => offerOption(ACCEPTING[type], components)),
+    ],
   };
 }
 
-function remedyFor(conflicts: readonly Conflict[]): string {
+function reportStrict({ exported, obstacles, remarks }: ExportRun): Report {
+  return {
+    items: rankedDifferences(exported).filter(isBlocking).map(describeDifference),
+    hints: [...remarks.map(error), ...offerEdits(obstacles)],
+    end: (hidden) => [
+      ...pointToJson(hidden, 'reason'),
+      error('Nothing was written. --strict needs a deployment that is known to match the design.'),
+    ],
+  };
+}
+
+function reportConflicts({ comparison: { conflicts }, folder, remarks }: ExportRun): Report {
+  return {
+    items: conflicts.map(({ path: file, cause, overlaps }) => {
+      const sentence = `✗ ${path.join(folder, file)} ${CONFLICT_CAUSES[cause]}`;
+      if (cause !== 'overlap') return error(sentence);
+      const lines = overlaps.map(({ line }) => String(line));
+      return error(withNames((numbers) => `${sentence}: ${numbers}`, lines, countRows(`${sentence}: 1000 and 10 more`)));
+    }),
+    hints: remarks.map(error),
+    details: conflicts.flatMap(({ path: file, cause, overlaps }) =>
+      (cause === 'overlap' ? overlaps : []).map(({ line, text }): Line => ({
+        to: 'line',
+        text: `${path.join(folder, file)}:${line}\n${text}`,
+      })),
+    ),
+    end: (hidden) => [...pointToJson(hidden, 'conflict'), error(`Nothing was written. ${describeRemedy(conflicts)}`)],
+  };
+}
+
+function describeRemedy(conflicts: readonly Conflict[]): string {
   if (conflicts.every(isMergeable))
     return 'Use --conflict-markers to write both versions of these lines, or --force to discard all your edits.';
   if (conflicts.some(({ cause }) => cause === 'markers')) return 'Resolve the conflicts first, or use --force to discard all your edits.';
   return 'The export needs these files. Use -o to choose another folder, or --force to overwrite them.';
 }
 
-/** Prints the overlapping lines of a merge. Without the text of the last export, it prints all differences. */
-function printDifference({ path: file, cause, overlaps }: Conflict, name: string, run: ExportRun, terminal: Terminal): void {
-  if (cause === 'overlap')
-    for (const { line, text } of overlaps) for (const each of `${name}:${line}\n${text}`.split('\n')) terminal.line(each);
-  if (cause === 'overlap' || cause === 'markers') return;
-  const { good, bad } = terminal.style;
-  const current = run.comparison.current.get(file)?.replaceAll('\r\n', '\n') ?? '';
-  const exported = run.exported.files.find((each) => each.path === file)?.text ?? '';
-  const diff = unifiedDiff({ name, text: current }, { name: `${name}, exported`, text: exported }, 2);
-  if (diff === '') return;
-  for (const line of diff.trimEnd().split('\n')) terminal.line(line.startsWith('+') ? good(line) : line.startsWith('-') ? bad(line) : line);
+function reportWritten(run: ExportRun): Report {
+  const { exported, comparison, folder, readmeWarning } = run;
+  const hasReadme = readmeWarning === undefined && exported.files.some((file) => file.path === README);
+  const differences = rankedDifferences({ ...exported, warnings: withGeneralMessages(exported.warnings) });
+  const notes = furtherNotes(exported);
+  const written = comparison.write.map((file) => path.join(folder, file.path));
+  return {
+    items: [...differences.map(describeWithOption), ...(hasReadme ? [] : notes.map((each) => note(`note: ${each}`)))],
+    hints: listHints(run),
+    details: written.length > 0 && written.length <= LISTED_FILES ? [{ to: 'line', text: `✓ ${written.join(', ')}` }] : [],
+    end: (hidden) => [
+      summarise(run, differences.filter(isBlocking).length),
+      ...(hasReadme ? [describeNext(run, differences.slice(differences.length - hidden), notes.length)] : pointToJson(hidden, 'message')),
+    ],
+  };
+}
+
+/** The most urgent is first. */
+function listHints({ exported, comparison: { marked, merged, stale }, folder, readmeWarning, obstacles, remarks }: ExportRun): Line[] {
+  const naming = (to: Line['to'], names: readonly string[], sentence: (list: string) => string): Line[] =>
+    names.length > 0 ? [{ to, text: withNames(sentence, [...new Set(names)], countRows(sentence(`${names[0] ?? ''} and 10 more`))) }] : [];
+  const inFolder = (file: string): string => path.join(folder, file);
+  const pathsOf = (files: readonly { readonly path: string }[]): string[] => files.map((file) => inFolder(file.path));
+  const { losses, omissions = [] } = exported;
+  return [
+    ...naming('error', pathsOf(marked), (files) => `✗ Conflicts between markers: ${files}`),
+    ...(readmeWarning === undefined ? [] : [error(`warning: ${readmeWarning}`)]),
+    ...(losses.length > 0 ? [offerOption('Each export reports a loss until you accept it: --accept-loss', componentsOf(losses))] : []),
+    ...remarks.map(error),
+    ...naming('line', pathsOf(stale.filter(({ edited }) => edited)), (files) => `? Edited, and no longer part of the export: ${files}`),
+    ...naming('line', pathsOf(stale.filter(({ edited }) => !edited)), (files) => `? No longer part of the export: ${files}`),
+    ...naming('line', merged.map(inFolder), (files) => `✓ Merged with your edits: ${files}`),
+    ...naming('error', componentsOf(omissions), (names) => `The export leaves out all or a part of ${names}.`),
+    ...offerEdits(obstacles),
+  ];
+}
+
+function summarise({ exported, comparison: { write, unchanged, marked }, folder }: ExportRun, blocking: number): Line {
+  const counts = `${withVariant(folder, exported)}: ${plural(write.length, 'file')} written, ${unchanged.length} up to date`;
+  if (marked.length > 0) return error(`${counts}. Resolve the conflicts before you deploy.`);
+  return note(`✓ ${counts}${blocking > 0 ? `; ${plural(blocking, 'warning')} about the deployed system` : ''}`);
+}
+
+/** `--quiet` keeps this line only if it stands for a warning. */
+function describeNext({ target, folder, exported, isSystem }: ExportRun, hidden: readonly Difference[], notes: number): Line {
+  const isStep = (each: Difference): boolean => each.is === 'warning' && each.isMigration === true;
+  const steps = hidden.filter(isStep).length;
+  const counts = [
+    [steps, 'more upgrade step'],
+    [hidden.length - steps, 'more warning'],
+    [notes, 'note'],
+  ] as const;
+  const rest = counts.flatMap(([count, noun]) => (count > 0 ? plural(count, noun) : []));
+  const command = isSystem ? undefined : (FIRST_COMMANDS.get(target) ?? findKustomizeCommand(exported));
+  const reading = `Next: read ${path.join(folder, README)}${rest.length > 0 ? ` (${listed(rest)})` : ''}`;
+  return (hidden.length > 0 ? error : note)(`${reading}${command === undefined ? '' : `, then run \`${command}\` there`}.`);
+}
+
+/** A design with several regions has a kustomization for each. */
+function findKustomizeCommand({ files }: Exported): string | undefined {
+  return files.some((file) => file.path === 'kustomization.yaml') ? 'kubectl diff -k .' : undefined;
+}
+
+/** The warnings that share a general message get it, and so are joined. */
+function withGeneralMessages(warnings: readonly PlanNote[]): PlanNote[] {
+  const groups = Map.groupBy(warnings, ({ general }) => general);
+  return warnings.map((each) =>
+    each.general !== undefined && groups.get(each.general)?.length !== 1 ? { ...each, message: each.general } : each,
+  );
+}
+
+function describeDifference(difference: Difference): Line {
+  switch (difference.is) {
+    case 'loss':
+      return error(`data loss: ${difference.component}: ${difference.message}\n  ${difference.protection}\n  ${difference.migration}`);
+    case 'warning':
+      return error(`warning: ${difference.component}: ${difference.message}`);
+    case 'consequence':
+      return difference.isBlocking || difference.about !== 'cost'
+        ? error(`warning: ${difference.message}`)
+        : note(`note: ${difference.message}`);
+  }
+}
+
+/** A difference, with the option that takes back a loss or a kept setting. */
+function describeWithOption(difference: Difference): Line {
+  const line = describeDifference(difference);
+  const isUndoable = difference.is === 'loss' || (difference.is === 'warning' && difference.warning === 'kept');
+  return { ...line, text: [line, ...offerNotDeployed(isUndoable ? difference.components : [])].map(({ text }) => text).join('\n') };
+}
+
+function isBlocking(difference: Difference): boolean {
+  return difference.is === 'consequence' && difference.isBlocking;
+}
+
+function componentsOf(all: readonly { readonly component: string }[]): string[] {
+  return [...new Set(all.map(({ component }) => component))];
+}
+
+/** A part of the names would look like the whole option. */
+function offerOption(start: string, components: readonly string[]): Line {
+  const whole = `${start} ${components.join(',')}`;
+  return error(countRows(whole) <= 2 ? whole : `${start} NAMES (--format json has all ${components.length})`);
+}
+
+function offerNotDeployed(components: readonly string[]): Line[] {
+  return components.length > 0 ? [offerOption('If the earlier state was exported but never deployed: --not-deployed', components)] : [];
+}
+
+function offerEdits(obstacles: number): Line[] {
+  return obstacles > 0 ? [note(`${plural(obstacles, 'obstacle')}: --suggest prints a tested edit for each, and --fix applies them.`)] : [];
+}
+
+function pointToJson(hidden: number, noun: string): Line[] {
+  return hidden > 0 ? [error(`No room for ${plural(hidden, noun)}: --format json prints all in full.`)] : [];
 }

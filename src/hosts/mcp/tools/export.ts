@@ -23,7 +23,7 @@ import { filesOf } from '../../../api/what-if/draft.js';
 import { solveDraft, type Solved } from '../design.js';
 import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
-import { decideExport, describeReason, listAcceptable, type RefusalReason } from '../../../features/export/judgement/gate.js';
+import { decideExport, describeReason, joinReasons, listAcceptable, type RefusalReason } from '../../../features/export/judgement/gate.js';
 import { furtherNotes, rankedDifferences, withoutRefusals } from '../../../features/export/judgement/differences/ranking.js';
 import { configurationOf, type Configuration } from '../../../features/checks/index.js';
 
@@ -56,12 +56,13 @@ export async function exportDesign(
   const files = outcome === 'refused' ? [] : exported.files;
   const obstacles = await obstacleRows(exported, design, input, filesOf(draft, workspace.disk), configuration, runtime);
   const ranked = rankedDifferences(withoutRefusals(exported));
+  const refusals = joinReasons(reasons).map(describeReason);
   const notes = [
-    ...reasons.map(describeReason),
+    ...refusals,
     ...ranked.map((each) => (each.is === 'consequence' ? each.message : `${each.component}: ${each.message}`)),
     ...furtherNotes(exported),
   ];
-  const blocking = reasons.length + ranked.filter((each) => each.is !== 'consequence' || each.isBlocking).length;
+  const blocking = refusals.length + ranked.filter((each) => each.is !== 'consequence' || each.isBlocking).length;
   const summary = blocking > 0 ? `The notes begin with ${plural(blocking, 'warning')} about the deployed system. ${result}` : result;
   const shown = input.show === undefined ? (files.length === 1 ? files[0] : undefined) : files.find((file) => file.path === input.show);
   const size = JSON.stringify(shown?.text ?? '').length / TEXT_SHARE;
@@ -159,7 +160,7 @@ async function write(
   });
   const { conflicts, write: written, unchanged, stale } = comparison;
   if (decision.outcome === 'refused') {
-    const lines = decision.reasons.map((reason) => `${reason.type === 'loss' ? 'Data loss: ' : ''}${describeReason(reason)}`);
+    const lines = joinReasons(decision.reasons).map((reason) => `${reason.type === 'loss' ? 'Data loss: ' : ''}${describeReason(reason)}`);
     throw new CommandError([`Nothing was written. ${describeSteps(decision.reasons)}`, ...lines].join('\n'));
   }
   const reasons = conflicts.map((conflict) => `${conflict.path} ${CONFLICT_CAUSES[conflict.cause]}.`);

@@ -1,6 +1,6 @@
 /** The judgement of an export: its progress, and its warnings. */
 import * as vscode from 'vscode';
-import type { Consequence } from '../../../features/export/judgement/differences/consequence.js';
+import { joinConsequences, type Consequence } from '../../../features/export/judgement/differences/consequence.js';
 import type { Exported } from '../../../features/export/index.js';
 import { EXPORT, type ExportParams } from '../../../protocol/designs.js';
 import { randomId } from '../../../ui/controllers/names.js';
@@ -31,7 +31,7 @@ const SHOW = 'Show Obstacles';
 
 /** Names the worst difference of a written export. Nearly every export adds some cost, which the summary names. */
 export function warnAboutDeployment(consequences: readonly Consequence[], showObstacles: (() => unknown) | null): void {
-  const [first, ...more] = consequences.filter(({ about, isBlocking }) => isBlocking && about !== 'cost');
+  const [first, ...more] = joinConsequences(consequences).filter(({ about, isBlocking }) => isBlocking && about !== 'cost');
   if (!first) return;
   const rest = more.length > 0 ? ` The README of the export has ${more.length} more.` : '';
   const buttons = showObstacles && [first, ...more].some(({ cause }) => cause) ? [SHOW] : [];

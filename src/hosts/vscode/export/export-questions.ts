@@ -5,10 +5,12 @@ import type { Comparison } from '../../../features/export/folder/folder.js';
 import {
   ACCEPTED_BY,
   describeReason,
+  joinReasons,
   listAcceptable,
   type AcceptableType,
   type RefusalReason,
 } from '../../../features/export/judgement/gate.js';
+import { joinLosses } from '../../../features/export/judgement/differences/ranking.js';
 import type { Decisions, Exported } from '../../../features/export/index.js';
 import { isMergeable, type Conflict } from '../../../features/export/folder/reconcile.js';
 import type { Change } from '../../../model/index.js';
@@ -30,8 +32,8 @@ export async function askAboutRefusal(
   reasons: readonly RefusalReason[],
 ): Promise<Decisions | { readonly changes: readonly Change[] } | undefined> {
   const detail = [
-    ...losses.map(({ component, message, protection, migration }) => `${component}: ${message}\n${protection}\n${migration}`),
-    ...refusals.map(describeReason),
+    ...joinLosses(losses).map(({ component, message, protection, migration }) => `${component}: ${message}\n${protection}\n${migration}`),
+    ...joinReasons(refusals).map(describeReason),
   ].join('\n\n');
   const needsEdit = reasons.some(({ type }) => !Object.hasOwn(ACCEPTED_BY, type));
   const acceptable = needsEdit ? [] : listAcceptable(reasons);

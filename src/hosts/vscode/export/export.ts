@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { writeExport, type WriteOptions, type WrittenExport } from '../../../api/write-export.js';
 import { counted, shortList } from '../../../base/index.js';
 import type { Comparison, Unfinished } from '../../../features/export/folder/folder.js';
-import { describeReason, type ExportDecision } from '../../../features/export/judgement/gate.js';
+import { describeReason, joinReasons, type ExportDecision } from '../../../features/export/judgement/gate.js';
 import type { Change } from '../../../model/index.js';
 import { EDIT, EXPORT } from '../../../protocol/designs.js';
 import { fileName } from '../documents/documents.js';
@@ -163,7 +163,7 @@ async function pickSystem(target: Target, systems: readonly string[]): Promise<{
 async function exportSilently(run: Run, argument: v.InferOutput<typeof Argument>): Promise<ExportOutcome> {
   const { folder, acceptLoss, acceptMissing, acceptChange, keepData } = argument;
   const result = await run(folder, { decisions: { acceptLoss, acceptMissing, acceptChange }, keepData });
-  const reasons = result.decision.reasons.map(describeReason);
+  const reasons = joinReasons(result.decision.reasons).map(describeReason);
   if (reasons.length > 0) void showWarning(`Nothing was exported. ${reasons.join(' ').replaceAll('`', '')}`);
   if (result.isWritten) await showReadme(folder);
   return outcomeOf(folder, result);

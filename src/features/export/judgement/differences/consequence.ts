@@ -1,3 +1,4 @@
+import { listed } from '../../../../base/index.js';
 import type { Harm, PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import type { ConsequenceCause } from './consequence-cause.js';
 
@@ -20,9 +21,21 @@ interface WithConsequences {
   readonly consequences?: readonly Consequence[];
 }
 
-/** The consequences that the judgement has added to those of the draft. */
-export function addedTo({ consequences: shown = [] }: WithConsequences, { consequences = [] }: WithConsequences): Consequence[] {
-  return consequences.filter(({ message }) => !shown.some((each) => each.message === message));
+/** Joins the consequences that restate equal notes of several components. */
+export function joinConsequences(all: readonly Consequence[]): Consequence[] {
+  const parts = all.map((consequence) => {
+    const [note] = consequence.restates ?? [];
+    const start = `\`${note?.component ?? ''}\`: `;
+    const isNamed = note !== undefined && consequence.message.startsWith(start);
+    return { consequence, name: isNamed ? start.slice(0, -2) : '', rest: consequence.message.slice(isNamed ? start.length : 0) };
+  });
+  const groups = Map.groupBy(parts, ({ consequence: { harm, isBlocking }, name, rest }) => [harm, isBlocking, name === '', rest].join());
+  return [...groups.values()].flatMap((group) => {
+    const [first] = group;
+    if (!first || first.name === '') return first?.consequence ?? [];
+    const message = `${listed([...new Set(group.map(({ name }) => name))])}: ${first.rest}`;
+    return { ...first.consequence, message, restates: group.flatMap(({ consequence }) => consequence.restates ?? []) };
+  });
 }
 
 export function blockingOf({ consequences = [] }: WithConsequences): Consequence[] {

@@ -7,12 +7,12 @@ import { README } from '../../output/files.js';
 import type { Draft, Exported } from '../draft.js';
 import { fittingCount } from '../../readme/first-screen.js';
 import { markdownSentence, table } from '../../output/markdown.js';
-import { differencesSection, FIRST_DEPLOYMENT } from '../../readme/readme-parts.js';
+import { differencesSection, FIRST_DEPLOYMENT, folderSection, upgradeSection } from '../../readme/readme-parts.js';
 import { ACCEPTED, describeMissing, protectionSection, uncheckedNotes } from './missing-protections.js';
 import type { AsDeployed } from './as-deployed.js';
 import { brokenFlows } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
-import type { Consequence } from './consequence.js';
+import { joinConsequences, type Consequence } from './consequence.js';
 import { byHarm } from './ranking.js';
 import type { UnusedValues, Stated } from './unused-values.js';
 import { requiredSteps } from './manual-steps.js';
@@ -83,8 +83,13 @@ export function withDifferences(design: Architecture, draft: Draft, judgement?: 
     const [title = '', origin = '', ...rest] = paragraphs;
     // The heading and the list of the steps stay at the top.
     const head = [title, origin, ...(judgement ? [] : [UNFINISHED]), ...(rest[0] === FIRST_DEPLOYMENT ? rest.splice(0, 2) : [])];
-    const first = [...firstSection(design, consequences, judged, plan && head), ...protectionSection(protections)];
-    return `${[...head, ...first, ...rest, ...lastSection(missing), ...remarks].join('\n\n')}\n`;
+    const first = [...firstSection(design, joinConsequences(consequences), judged, plan && head), ...protectionSection(protections)];
+    const sections = [
+      ...head.toSpliced(2, 0, ...upgradeSection(exported.kept?.steps ?? [])),
+      ...first,
+      ...folderSection(listFolderNotes(draft, consequences)),
+    ];
+    return `${[...sections, ...rest, ...lastSection(missing), ...remarks].join('\n\n')}\n`;
   };
   return {
     ...exported,
@@ -106,6 +111,16 @@ export function withDifferences(design: Architecture, draft: Draft, judgement?: 
     // A host shows these while the judgement runs.
     consequences: judgement ? consequences : consequences.filter((each) => each !== SKIPPED),
   };
+}
+
+/** The losses, and the notes that neither the target nor another section has put into the README. */
+function listFolderNotes({ exported, noted }: Draft, consequences: readonly Consequence[]): string[] {
+  const restated = consequences.flatMap(({ restates = [] }) => restates);
+  const shown = new Set([...[...noted, ...restated].map(noteLine), ...(exported.kept?.steps ?? [])]);
+  return [
+    ...exported.losses.map(({ component, message, protection, migration }) => `${component}: ${message} ${protection} ${migration}`),
+    ...[...exported.warnings.map(noteLine), ...exported.notes].filter((note) => !shown.has(note)),
+  ];
 }
 
 function subjectOf({ warning, hazard }: PlanNote): Consequence['about'] {

@@ -1,7 +1,8 @@
 // The order in which every host shows the differences of an export.
 import { noteLine, type Harm, type PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import type { DataLoss } from '../../edits/data-loss.js';
-import type { Consequence } from './consequence.js';
+import { joinNoteLines, joinNotes, type Joined } from '../../output/joined-notes.js';
+import { joinConsequences, type Consequence } from './consequence.js';
 
 const HARMS: readonly Harm[] = ['exposure', 'data', 'outage', 'cost'];
 
@@ -12,9 +13,9 @@ export function byHarm<T extends { readonly harm?: Harm }>(all: readonly T[]): T
 }
 
 export type Difference =
-  | (DataLoss & { readonly is: 'loss'; readonly harm: Harm })
+  | (Joined<DataLoss> & { readonly is: 'loss'; readonly harm: Harm })
   | (Consequence & { readonly is: 'consequence' })
-  | (PlanNote & { readonly is: 'warning' });
+  | (Joined<PlanNote> & { readonly is: 'warning' });
 
 interface Differences {
   readonly consequences?: readonly Consequence[];
@@ -23,15 +24,27 @@ interface Differences {
   readonly notes: readonly string[];
 }
 
-/** The losses, consequences and warnings in one list. A warning that is also a consequence appears once. */
+/**
+ * The losses, consequences and warnings in one list, with equal messages joined. A warning that is also a consequence appears once. Within one harm,
+ * what blocks a deployment comes first, and then the steps of a migration.
+ */
 export function rankedDifferences({ consequences = [], losses, warnings }: Differences): Difference[] {
   const restated = new Set(restatedBy(consequences).map(noteLine));
-  const others = warnings.filter((each) => !restated.has(noteLine(each)));
+  // A group has the harm of its first note.
+  const others = byHarm(warnings.filter((each) => !restated.has(noteLine(each))));
+  const joinedWarnings = joinNotes(others).map((each) => ({ ...each, is: 'warning' }) as const);
+  const joinedConsequences = joinConsequences(consequences).map((each) => ({ ...each, is: 'consequence' }) as const);
   return byHarm<Difference>([
-    ...losses.map((each) => ({ ...each, is: 'loss', harm: 'data' }) as const),
-    ...consequences.map((each) => ({ ...each, is: 'consequence' }) as const),
-    ...others.map((each) => ({ ...each, is: 'warning' }) as const),
+    ...joinLosses(losses).map((each) => ({ ...each, is: 'loss', harm: 'data' }) as const),
+    ...joinedConsequences.filter(({ isBlocking }) => isBlocking),
+    ...joinedWarnings.filter(({ isMigration }) => isMigration),
+    ...joinedConsequences.filter(({ isBlocking }) => !isBlocking),
+    ...joinedWarnings.filter(({ isMigration }) => !isMigration),
   ]);
+}
+
+export function joinLosses(losses: readonly DataLoss[]): Joined<DataLoss>[] {
+  return joinNotes(losses, ({ message, protection, migration }) => [message, protection, migration].join());
 }
 
 /** The differences that no refusal repeats. */
@@ -46,10 +59,10 @@ export function withoutRefusals<T extends Differences & { readonly refusals: rea
   };
 }
 
-/** The notes that `rankedDifferences` lacks. */
+/** The notes that `rankedDifferences` lacks, with equal messages joined. */
 export function furtherNotes({ consequences = [], warnings, notes }: Differences): string[] {
   const shown = new Set([...warnings, ...restatedBy(consequences)].map(noteLine));
-  return notes.filter((note) => !shown.has(note));
+  return joinNoteLines(notes.filter((note) => !shown.has(note)));
 }
 
 function restatedBy(consequences: readonly Consequence[]): PlanNote[] {

@@ -11,7 +11,7 @@ import { isFunction, type ProgramPlan } from './aws-endpoints.js';
 import { hasSecret, secretSources } from './aws-secrets.js';
 import { noteContent, type PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { connectionWarnings } from './omitted-attributes.js';
-import { generatedNameMessages, hasExistingCode } from './generated-names.js';
+import { warnOfGeneratedNames, hasExistingCode } from './generated-names.js';
 import { tlsParameterNotes } from './tls-parameters.js';
 import { authorityNotes } from './rds-authority.js';
 import { derivedVariables, joined, refuseFaults } from './references.js';
@@ -45,8 +45,7 @@ function resolved<P extends ProgramPlan>(plan: Plan, region: RegionPlan, caller:
   const secrets = secretSources(plan, region, caller);
   const names = new Set([...takenNames(plan, region, caller), ...texts.keys(), ...secrets.keys()]);
   const site = { design, names, prefixesOf: (callee: Component): string[] => prefixesOf(callee, plan, region, design) };
-  if (component && id === caller.origin.component)
-    for (const message of generatedNameMessages(component, site)) notes.push({ component: id, message, warning: 'action' });
+  if (component && id === caller.origin.component) notes.push(...warnOfGeneratedNames(component, site));
   if (!program.templates) return caller;
   // A standby lacks the callees that have no copy. That is a gap of its recovery, and its original has the reference.
   const isLinked = ({ component: callee }: Reference): boolean => {

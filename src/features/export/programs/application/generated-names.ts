@@ -3,19 +3,23 @@
 import { listed } from '../../../../base/index.js';
 import { callGraph } from '../../../../catalogue/contracts/call-graph.js';
 import { programOf } from '../../../../catalogue/contracts/program.js';
+import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { attributesOf, isKind, referencesOf, type Attribute, type Component } from '../../../../model/index.js';
 import { generatedVariable, type Site } from './references.js';
 
 /** A publisher that has a topic needs that, and not the queue. */
 const NAMES: readonly Attribute[] = ['table', 'bucket', 'topic_arn', 'queue_url', 'stream'];
 
+const GENERAL =
+  'The export names their tables, queues and buckets, so a name in their code will not work. State the variables that the code reads in `env`.';
+
 /** A program that is still to be written can keep to the README. */
 export function hasExistingCode({ properties: { image, handler } }: Component): boolean {
   return image !== undefined || handler !== undefined;
 }
 
-/** One message for all such resources of a program, or none. */
-export function generatedNameMessages(program: Component, site: Site): string[] {
+/** One warning for all such resources of a program, or none. */
+export function warnOfGeneratedNames(program: Component, site: Site): PlanNote[] {
   if (!hasExistingCode(program)) return [];
   const { design } = site;
   const { templates = [], command, env } = programOf(program);
@@ -38,7 +42,6 @@ export function generatedNameMessages(program: Component, site: Site): string[] 
   const [first] = unnamed;
   if (!first) return [];
   const places = listed(unnamed.map(({ id, variable }) => `\`${id}\` in \`${variable}\``));
-  return [
-    `It finds ${places}. The export chooses ${unnamed.length > 1 ? 'these names' : 'that name'}, so a name in its code will not work. State the variable that its code reads in \`env\`, such as \`${first.variable}: ${first.id}.${first.attribute}\`.`,
-  ];
+  const message = `It finds ${places}. The export chooses ${unnamed.length > 1 ? 'these names' : 'that name'}, so a name in its code will not work. State the variable that its code reads in \`env\`, such as \`${first.variable}: ${first.id}.${first.attribute}\`.`;
+  return [{ component: program.id, message, general: GENERAL, warning: 'action' }];
 }

@@ -2,7 +2,7 @@ import { withoutStandbys, type Architecture, type Component } from '../../../../
 import { componentsOf, viewsOf } from '../../../../catalogue/contracts/view.js';
 import { documentationSection } from '../../readme/documentation.js';
 import { readmeTitle } from '../../output/environment.js';
-import type { ExportFile } from '../../output/files.js';
+import { README, type ExportFile } from '../../output/files.js';
 import { plain, table } from '../../output/markdown.js';
 import { partHost } from '../../programs/software.js';
 import { collectorConfig } from '../../programs/telemetry/collector.js';
@@ -17,6 +17,7 @@ import { SERIES, type TestedRule } from './rules.js';
 import { folderOf, toolFiles, type MonitoringSite } from './tools.js';
 import type { Exporter } from '../exporter.js';
 import { protectsTools } from './protections.js';
+import { knownDifferences } from '../../readme/readme-parts.js';
 import { Notes } from '../../output/notes.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 
@@ -35,7 +36,8 @@ export function monitoringFiles(architecture: Architecture): { files: ExportFile
     readForward: new Set(),
     assumesTools: true,
   });
-  return { files, notes, noted };
+  const withNotes = (readme: string): string => `${[readme.trimEnd(), ...knownDifferences(notes)].join('\n\n')}\n`;
+  return { files: files.map((file) => (file.path === README ? { ...file, text: withNotes(file.text) } : file)), notes, noted };
 }
 
 /** The files of each tool. Prometheus, Alertmanager, Grafana and the Collector have files even when the design lacks them. */
