@@ -109,6 +109,15 @@ const CDN_VIOLATIONS: typeof VIOLATIONS = [
   ['connections to origins need TLS 1.2', moduleOf('cdn'), '"https-only"', '"match-viewer"'],
 ];
 
+const MESSAGE_VIOLATIONS: typeof VIOLATIONS = [
+  ['client_broker is "TLS"', moduleOf('kafka'), '"TLS"', '"TLS_PLAINTEXT"'],
+  ['client_authentication.sasl.iam is true', moduleOf('kafka'), /sasl \{[^}]*\}/, ''],
+  ['publicly_accessible is false', moduleOf('rabbitmq'), /publicly_accessible( +)= false/, 'publicly_accessible$1= true'],
+  ['kms_master_key_id is set', moduleOf('queue'), /kms_master_key_id .*\n/, ''],
+  ['queues reject unencrypted connections', moduleOf('queue'), '"aws:SecureTransport" = "false"', '"aws:SecureTransport" = "true"'],
+  ['primaries get a final snapshot', moduleOf('sql_database'), /skip_final_snapshot( +)= !.*/, 'skip_final_snapshot$1= true'],
+];
+
 if (runsTerraform) {
   describe('Terraform detects', { tags: 'release' }, () => {
     let terraform: readonly ExportFile[];
@@ -176,10 +185,16 @@ if (runsTerraform) {
         return policyFindings(await terraformResources(files)).join('\n');
       };
       const cdnExport = exportArchitecture(await design(CDN_DESIGN), 'terraform').files;
-      found = (await Promise.all([findings(VIOLATIONS, shop.terraform), findings(CDN_VIOLATIONS, cdnExport)])).join('\n');
+      found = (
+        await Promise.all([
+          findings(VIOLATIONS, shop.terraform),
+          findings(CDN_VIOLATIONS, cdnExport),
+          findings(MESSAGE_VIOLATIONS, all.get('messages')!.terraform),
+        ])
+      ).join('\n');
     });
 
-    test.each([...VIOLATIONS, ...CDN_VIOLATIONS].map(([rule]) => rule))('%s', (rule) => {
+    test.each([...VIOLATIONS, ...CDN_VIOLATIONS, ...MESSAGE_VIOLATIONS].map(([rule]) => rule))('%s', (rule) => {
       expect(found).toContain(rule);
     });
   });
