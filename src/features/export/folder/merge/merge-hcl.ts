@@ -1,10 +1,13 @@
 import { areSeparateBlocks, areSiblings, realigned, repeatedNames, unaligned } from './alignment.js';
 import { merge, type Merge } from './merge.js';
+import { mergeRemovedBlocks } from './removed-blocks.js';
 
 /** Merges a file of Terraform. Alignment is no change, and an added attribute or block does not overlap with a change of its neighbours. */
 export function mergeHcl(base: string | null, edited: string, exported: string): Merge {
   const exact = merge(base, edited, exported);
   if (exact.overlaps.length === 0) return exact;
+  const byBlocks = base === null ? null : mergeRemovedBlocks(base, edited, exported, mergeHcl);
+  if (byBlocks) return byBlocks;
   const { text, overlaps } = merge(base && unaligned(base), unaligned(edited), unaligned(exported), areUnordered);
   const outsideMarkers = overlaps.reduce((rest, overlap) => rest.replace(overlap.text, ''), text.replaceAll('\r\n', '\n'));
   if (repeatedNames(outsideMarkers) > repeatedNames(edited)) return exact;
