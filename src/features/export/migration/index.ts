@@ -12,12 +12,13 @@ import { dropSettings } from './dropped-settings.js';
 import { readOldFolder, withoutOldLists } from './old-folder.js';
 import { migrateRecords } from './records.js';
 import { migrateStores } from './stores.js';
+import { migrateLayout } from './terraform/index.js';
 
 const ON_AWS = [migrateRecords, migrateStores, dropSettings];
 
 /** The parts for each target, in the order in which they run. */
 const PARTS: Readonly<Record<ExportTarget, readonly MigratePart[]>> = {
-  terraform: [...ON_AWS],
+  terraform: [...ON_AWS, migrateLayout],
   cdk: [...ON_AWS, migrateCdkProject],
   compose: [migrateCompose],
   kubernetes: [migrateKubernetes],

@@ -1,0 +1,76 @@
+// Migrates the layout of a Terraform folder: flat resources move into modules, and the root keeps its variables.
+import { listed } from '../../../../base/index.js';
+import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
+import { TERRAFORM_ROLES } from '../../../../model/terraform-settings.js';
+import { ExportRefused } from '../../folder/export-lock.js';
+import type { TargetExport } from '../../targets/exporter.js';
+import type { MigratedPart, MigrationRequest, MigrationStep } from '../contract.js';
+import type { OldFolder } from '../old-folder.js';
+import { adoptResources } from './adoption.js';
+import { isRootFile, readOldRoot } from './old-root.js';
+
+const MOVED =
+  'Resources move into modules. Run `terraform init`, and check that the plan replaces no store. `terraform validate` fails for your own references to them: use the outputs of the modules.';
+
+const UNDECLARED =
+  'Terraform ignores values for `tags`, `cpu_architecture`, `apply_immediately`, `log_retention_days`, `…_env`, `…_secrets` and `…_release_parameter` unless `terraform.expose` in .archrc.json lists them. To stop a plan with such a value, delete `undeclared *` from .spandrel.json.';
+
+export function migrateLayout(old: OldFolder, kept: PreviousExport, { design, decisions }: MigrationRequest): MigratedPart {
+  const rootFiles = old.paths.filter(isRootFile);
+  if (rootFiles.length === 0) return { kept };
+  const { calls = [] } = old.kept;
+  const isFlat = calls.length === 0;
+  if (isFlat) requireTexts(rootFiles, old);
+  const root = readOldRoot(old.texts, old.kept.components, isFlat);
+  // A folder with calls has flat resources for the roles that came after its first export.
+  const adopted = calls.flatMap((entry) => (entry.startsWith('roles ') ? entry.split(' ') : []));
+  const adoption = adoptResources(
+    root,
+    old.kept,
+    TERRAFORM_ROLES.filter((role) => !adopted.includes(role)),
+  );
+  // A flat root had every variable. The owner of a short one can have declared a variable that it left out.
+  const isShort = !isFlat && !calls.includes('expose *') && !decisions.terraform?.expose?.includes('*');
+  const variables = [...(isFlat ? ['expose *'] : []), ...(isShort ? ['undeclared *'] : [])];
+  const stepFor = (message: string): MigrationStep => ({ component: design.name, message });
+  return {
+    kept: {
+      ...kept,
+      calls: [...calls.filter((entry) => !/^(?:roles|sources) /.test(entry)), ...variables, ...adoption.calls],
+      retained: adoption.retained,
+    },
+    review: (built) =>
+      [...(adoption.calls.length > 0 ? [MOVED] : []), ...describeNewInputs(root.variables, built), ...(isShort ? [UNDECLARED] : [])].map(
+        stepFor,
+      ),
+  };
+}
+
+/** Version 0.1 stored no texts. Without the addresses in a file, Terraform would destroy its resources. */
+function requireTexts(paths: readonly string[], { texts }: OldFolder): void {
+  const missing = paths.filter((path) => !texts.has(path));
+  if (missing.length > 0)
+    throw new ExportRefused(
+      `the folder lacks ${listed(missing)}, whose resources must move into modules; restore each file, or create it empty if it was never applied`,
+    );
+}
+
+/** The inputs for an existing account that the old root lacked. Terraform has ignored their values, and they can replace stores. */
+function describeNewInputs(declared: ReadonlySet<string>, { plan }: TargetExport): string[] {
+  const home = plan?.regions.find(({ key }) => key === plan.home);
+  if (!plan || plan.system !== undefined) return [];
+  const inputs = [
+    'account_id',
+    'assume_role_arn',
+    'name_prefix',
+    'permissions_boundary',
+    ...(home ? ['kms_key'] : []),
+    ...(home?.vpc === 'optional' ? ['vpc', 'vpc_cidr'] : []),
+    ...(home?.services.length ? ['ecs_cluster'] : []),
+  ];
+  const added = inputs.filter((name) => !declared.has(name)).map((name) => `\`${name}\``);
+  if (added.length === 0) return [];
+  return [
+    `The root module now declares ${listed(added)}. Remove your own declarations of them, and values that Terraform has ignored until now: another key, VPC or prefix replaces the stores.`,
+  ];
+}
