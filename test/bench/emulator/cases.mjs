@@ -54,7 +54,6 @@ const PRIMARY = 'primary, backups for 7 days';
 export const TAKEOVERS = {
   standby: {
     design: 'standby.arch',
-    settings: { terraform: { layout: 'modules' } },
     failed: 'eu-west-1',
     survivor: 'eu-central-1',
     before: {

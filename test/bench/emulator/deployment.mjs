@@ -43,10 +43,7 @@ export async function deploy({ design, region, zones = [], main, systems = [''],
   fs.cpSync(path.join(import.meta.dirname, 'account.tf'), path.join(account, 'main.tf'));
   const { certificate, inputs } = (await apply(account, env, { zones })).outputs;
   const known = { ...inputs, monthly_budget: null, account_id: '123456789012', assume_role_arn: 'arn:aws:iam::123456789012:role/deploy' };
-  fs.writeFileSync(
-    path.join(root, '.archrc.json'),
-    JSON.stringify({ terraform: { layout: 'modules', expose: ['account_id', 'assume_role_arn'] } }),
-  );
+  fs.writeFileSync(path.join(root, '.archrc.json'), JSON.stringify({ terraform: { expose: ['account_id', 'assume_role_arn'] } }));
   const folder = path.join(root, 'terraform');
   if (main) fs.cpSync(path.join(import.meta.dirname, main), path.join(folder, 'main.tf'));
   const step = async (name, ...options) => {

@@ -63,11 +63,10 @@ async function observe(resources, region, ask) {
   return seen;
 }
 
-export async function takeOver({ design, settings, failed, survivor, before, after }, { root, cli, aws, environment, report }) {
+export async function takeOver({ design, failed, survivor, before, after }, { root, cli, aws, environment, report }) {
   const env = { ...environment, AWS_REGION: failed };
   const folder = path.join(root, 'terraform');
   fs.cpSync(path.join(import.meta.dirname, design), path.join(root, design));
-  if (settings) fs.writeFileSync(path.join(root, '.archrc.json'), JSON.stringify(settings));
   exportTerraform(cli, [design, '-o', folder, '--no-simulate'], root, env);
   adaptCaches(path.join(folder, 'modules/cache'));
   useExample(folder, 'terraform.tfvars');

@@ -22,8 +22,8 @@ export async function upgrade({ design, region, ownerEdit }, { root, cli, earlie
   fs.cpSync(path.join(import.meta.dirname, 'account.tf'), path.join(account, 'main.tf'));
   const { certificate } = (await apply(account, env, { zones: [] })).outputs;
   const write = (program, ...options) => exportTerraform(program, [design, '-o', folder, ...options], root, env);
-  const check = async (name, planned = folder) => {
-    const changes = await plan(planned, env);
+  const check = async (name) => {
+    const changes = await plan(folder, env);
     const named = (...actions) =>
       changes.filter(({ change }) => change.actions.some((each) => actions.includes(each))).map(({ address }) => address);
     const moves = changes.filter((each) => each.previous_address).length;
@@ -34,38 +34,25 @@ export async function upgrade({ design, region, ownerEdit }, { root, cli, earlie
 
   write(earlier);
   const { file, moved, before, after, shows } = ownerEdit;
-  const edited = path.join(folder, file);
+  const edited = path.join(folder, fs.existsSync(path.join(folder, moved)) ? moved : file);
   replaceIn(edited, before, after);
-  fs.appendFileSync(edited, `\n${OWN_RESOURCE}`);
+  fs.writeFileSync(path.join(folder, 'own.tf'), OWN_RESOURCE);
   useExample(folder, 'terraform.tfvars');
   const applied = await apply(folder, env, valuesFor(folder, { monthly_budget: null, log_retention_days: 90 }, certificate));
   report(`earlier version: ${applied.added} added`);
 
-  // A pipeline keeps only its state and its own files, and has no settings.
-  const empty = path.join(root, 'empty');
-  exportTerraform(cli, [design, '-o', empty, '--no-simulate'], root, env);
-  for (const name of fs.readdirSync(folder).filter((each) => /^(?:moto|terraform\.tf(?:state|vars)$)/.test(each)))
-    fs.cpSync(path.join(folder, name), path.join(empty, name));
-  fs.writeFileSync(path.join(empty, 'own.tf'), OWN_RESOURCE);
-  const planned = await check('empty folder', empty);
+  // An edit cannot follow its resource into a module, so the export must stop. The owner then makes the edit again.
+  if (edited !== path.join(folder, moved)) {
+    const text = fs.readFileSync(edited, 'utf8');
+    assert.throws(() => write(cli, '--no-simulate'), /Nothing was written/, 'The modules replace the edit without a conflict');
+    assert.equal(fs.readFileSync(edited, 'utf8'), text);
+    write(cli, '--no-simulate', '--force');
+    replaceIn(path.join(folder, moved), before, after);
+  } else write(cli, '--no-simulate');
+  const planned = await check('upgrade');
+  assert.ok(planned.some(shows), 'The upgrade loses the edit');
   assert.ok(
     planned.some((resource) => resource.retention_in_days === 90),
-    'The empty folder ignores an optional variable',
+    'The upgrade ignores an optional variable',
   );
-  const outputs = fs.readFileSync(path.join(empty, 'outputs.tf'), 'utf8');
-  for (const name of Object.keys(applied.outputs))
-    assert.ok(outputs.includes(`output "${name}"`), `The empty folder lacks the output ${name}`);
-
-  write(cli, '--no-simulate');
-  assert.ok((await check('upgrade')).some(shows), 'The upgrade loses the edit');
-
-  // An edit cannot follow its resource into a module, so the export must stop. The owner then makes the edit again.
-  fs.writeFileSync(path.join(root, '.archrc.json'), JSON.stringify({ terraform: { layout: 'modules' } }));
-  const text = fs.readFileSync(edited, 'utf8');
-  await assert.rejects(write(cli, '--no-simulate'), /Nothing was written/, 'The modules replace the edit without a conflict');
-  assert.equal(fs.readFileSync(edited, 'utf8'), text);
-  write(cli, '--no-simulate', '--force');
-  replaceIn(path.join(folder, moved), before, after);
-  fs.writeFileSync(path.join(folder, 'own.tf'), OWN_RESOURCE);
-  assert.ok((await check('modules')).some(shows), 'The modules lose the edit');
 }

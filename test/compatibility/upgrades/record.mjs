@@ -12,14 +12,13 @@ function record(cli, source, targets, output) {
   const read = (...parts) => readFileSync(path.join(cwd, ...parts), 'utf8');
   const design = readFileSync(path.join(import.meta.dirname, source), 'utf8');
   writeFileSync(path.join(cwd, source), design);
-  const exported = (target, folder = target) => {
-    exportWithRelease(cli, cwd, target, source, folder);
-    const paths = ['.spandrel.json', ...JSON.parse(read(folder, '.spandrel.json')).files.map((file) => file.path)];
-    return Object.fromEntries(paths.map((file) => [file, read(folder, file)]));
+  const exported = (target) => {
+    exportWithRelease(cli, cwd, target, source, target);
+    const paths = ['.spandrel.json', ...JSON.parse(read(target, '.spandrel.json')).files.map((file) => file.path)];
+    return Object.fromEntries(paths.map((file) => [file, read(target, file)]));
   };
   const folders = Object.fromEntries(targets.map((target) => [target, exported(target)]));
-  writeFileSync(path.join(cwd, '.archrc.json'), '{ "terraform": { "layout": "modules" } }\n');
-  writeFileSync(output, brotliCompressSync(JSON.stringify({ design, ...folders, modules: exported('terraform', 'modules') })));
+  writeFileSync(output, brotliCompressSync(JSON.stringify({ design, ...folders })));
   rmSync(cwd, { recursive: true });
 }
 
