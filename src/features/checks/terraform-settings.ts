@@ -11,15 +11,12 @@ const REGISTRY = /^(?!github\.com\/|bitbucket\.org\/)(?:\w[\w.-]*(?::\d+)?\/)?[\
 
 /** Reads the entry `terraform` of a configuration file. */
 export function readTerraformSettings(node: ValueNode, reader: SettingReader): TerraformSettings {
+  // Stored files can have `layout`, which has no effect.
   const entries = reader.entriesOfObject('terraform', node, ['layout', 'modules', 'expose', 'vpc']);
   const text = (value: ValueNode | undefined, pattern: RegExp, message: string): string | undefined => {
     if (value?.type === 'String' && pattern.test(value.value)) return value.value;
     if (value) reader.warn(value, message);
     return undefined;
-  };
-  const oneOf = <T extends string>(name: string, ...words: T[]): T | undefined => {
-    const word = text(entries.get(name), new RegExp(`^(?:${words.join('|')})$`), `\`${name}\` is \`"${words.join('"` or `"')}"\``);
-    return words.find((each) => each === word);
   };
   const sourceOf = (role: string, value: ValueNode): ModuleSource => {
     const fields = reader.entriesOfObject(role, value, ['source', 'version']);
@@ -29,13 +26,13 @@ export function readTerraformSettings(node: ValueNode, reader: SettingReader): T
       reader.warn(value, 'Only a module of a registry has a `version`; a Git source ends with `?ref=TAG`');
     return { source, version };
   };
+  const vpc = text(entries.get('vpc'), /^(?:new|existing)$/, '`vpc` is `"new"` or `"existing"`');
   const [modules, expose] = [entries.get('modules'), entries.get('expose')];
   const names = '`expose` is a list of variables and outputs, such as `["kms_key"]`, or `["*"]`';
   if (expose && expose.type !== 'Array') reader.warn(expose, names);
   const replaced = modules ? [...reader.entriesOfObject('modules', modules, TERRAFORM_ROLES)] : [];
   return {
-    layout: oneOf('layout', 'modules', 'flat'),
-    vpc: oneOf('vpc', 'new', 'existing'),
+    vpc: (['new', 'existing'] as const).find((each) => each === vpc),
     modules: Object.fromEntries(replaced.map(([role, value]) => [role, sourceOf(role, value)])),
     expose: expose?.type === 'Array' ? expose.elements.flatMap(({ value }) => text(value, /^(?:\w+|\*)$/, names) ?? []) : [],
   };

@@ -363,22 +363,18 @@ function addExport(
       const error = findings.find(({ severity }) => severity === 'error');
       if (error && (asked.target === 'terraform' || asked.target === 'cdk'))
         return { ok: false, error: `.archrc.json has an error: ${error.message}` };
-      // The editor's layout is for a new folder. It would move the resources of an earlier one.
-      const layout = terraform?.layout ?? (asked.previous ? undefined : asked.decisions?.terraform?.layout);
-      const params = { ...asked, decisions: { ...asked.decisions, terraform: layout ? { ...terraform, layout } : terraform, cdk } };
-      const described = (result: protocol.ExportResult): protocol.ExportResult =>
-        result.ok && terraform?.layout ? { ...result, hasLayout: true } : result;
+      const params = { ...asked, decisions: { ...asked.decisions, terraform, cdk } };
       const current = currentDesign(params.uri, language, designs);
       if (!current.ok) return current;
       const { architecture } = current;
       const last = answers.get(params.isDraft);
-      if (last?.architecture === architecture && isDeepEqual(last.params, params)) return described(last.result);
+      if (last?.architecture === architecture && isDeepEqual(last.params, params)) return last.result;
       const report = (progress: object): void => void connection.sendNotification(protocol.PROGRESS, { run, ...progress });
       const outcome = await pool.run({ ...params, previous: params.previous ?? null, architecture }, report, signalOf(token));
       if (outcome.type !== 'done')
         return { ok: false, error: outcome.type === 'failed' ? `The export failed: ${outcome.error}` : 'The export was cancelled.' };
       answers.set(params.isDraft, { architecture, params, result: outcome.result });
-      return described(outcome.result);
+      return outcome.result;
     },
   );
 }

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { TEMPLATES } from '../../../src/hosts/cli/templates.js';
@@ -367,22 +367,6 @@ describe('new', () => {
     expect((await spandrel('format --check .')).exit).toBe(0);
     const { expectations } = (await spandrel(`solve ${file} --format json`)).json as { expectations: { passed: boolean | null }[] };
     expect(expectations.map(({ passed }) => passed)).not.toContain(false);
-  });
-
-  test.each([
-    ['new', 'first.arch'],
-    ['new marketplace', 'marketplace/marketplace.arch'],
-  ])('`%s` chooses the short layout of Terraform', async (command, file) => {
-    const { spandrel, cwd } = workspace({ 'src/app.js': '' });
-    expect((await spandrel(command)).err).toContain('.archrc.json selects the short layout');
-    await spandrel(`export terraform ${file} -o infra --no-simulate`);
-    expect(['main.tf', 'moved_from_0.2.tf'].map((name) => existsSync(path.join(cwd, 'infra', name)))).toEqual([true, false]);
-  });
-
-  test.each(['team/old.arch', 'team/below/OLD.ARCH', '.archrc.json'])('writes no settings that would reach or hide %s', async (file) => {
-    const { spandrel, cwd } = workspace({ 'team/notes.txt': '', [file]: '{}' });
-    expect((await spandrel('new -o team/new.arch')).exit).toBe(0);
-    expect(existsSync(path.join(cwd, 'team', '.archrc.json'))).toBe(false);
   });
 
   test('names a missing folder', async () => {

@@ -72,8 +72,6 @@ export interface JsonFormats {
     readonly template: string;
     /** The written design. */
     readonly file: string;
-    /** The `.archrc.json` that was written beside it. */
-    readonly settings?: string | undefined;
   };
   readonly import: ImportJson;
   readonly kinds: { readonly kinds: readonly KindJson[] };

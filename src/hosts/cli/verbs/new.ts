@@ -13,7 +13,6 @@ import { didYouMean } from '../../../api/did-you-mean.js';
 import { TEMPLATES } from '../templates.js';
 import type { Terminal } from '../output/terminal.js';
 import { uninterrupted } from '../../../platform/files/uninterrupted.js';
-import { chooseShortLayout } from './new-layout.js';
 
 export interface NewOptions {
   readonly format: string;
@@ -46,15 +45,9 @@ export async function newFile(name: string | undefined, options: NewOptions, hos
     );
   }
   const file = template.imports ? path.join(target, `${template.name}.arch`) : target;
-  const folder = path.resolve(host.cwd, path.dirname(file));
-  const names = template.imports ? filesOf(template).map(([each]) => each) : [path.basename(file)];
-  // The design of a diagram can be deployed already.
-  const written = isDiagram(requested) ? null : await uninterrupted(() => chooseShortLayout(folder, names));
-  const settings = written === null ? undefined : path.join(path.dirname(file), written);
-  if (options.format === 'json') terminal.raw(jsonText({ template: template.name, file, settings } satisfies JsonFormats['new']));
+  if (options.format === 'json') terminal.raw(jsonText({ template: template.name, file } satisfies JsonFormats['new']));
   else {
     terminal.line(`✓ ${file}: ${template.title}`);
-    if (settings !== undefined) terminal.note(`${settings} selects the short layout of Terraform for this folder.`);
     terminal.note(`Next: spandrel check ${file}, spandrel solve ${file}, spandrel simulate ${file}`);
   }
   return EXIT.fine;
