@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { exportDesign, requireTarget } from '../../src/api/export.js';
-import { exportArchitecture, isExportTarget, MANIFEST, pathsToRead, reconcile } from '../../src/features/export/index.js';
+import { isExportTarget, MANIFEST, pathsToRead, reconcile } from '../../src/features/export/index.js';
+import { chooseEdits } from '../../src/features/export/folder/merge/merge.js';
 import { design } from '../features/export/design.js';
 import { samplesOf } from './stored.js';
 import { EXPORT_TARGETS } from './surface.mjs';
-import { withDefaultRole } from './upgrades/weakenings.js';
-import { withTexts } from '../../src/features/export/folder/manifest.js';
+import { exportOver } from './upgrades/folders.js';
 
 /** The match is replaced by the text. An empty match inserts it. */
 type Edit = readonly [file: string, at: RegExp, text: string];
@@ -53,31 +53,17 @@ const EDITS_OF_CALLS: readonly Edit[] = [
   ['modules/service/main.tf', /(?<=resource "aws_ecs_service" .*\n)/, '  # checkov:skip=CKV_AWS_333\n'],
 ];
 
-/** The addresses of stores, keys and networks, and the settings whose change would replace a store or detach its data. */
-const IDENTITIES: Readonly<Record<string, (read: (file: string) => string, paths: readonly string[]) => unknown[]>> = {
-  terraform: (read, paths) =>
-    paths
-      .filter((file) => /(?:data|network|security|edge|main)\.tf$/.test(file))
-      .flatMap((file) => read(file).split(/^(?=\w)/m))
-      .filter((block) => !/^ {2}count += 0$/m.test(block))
-      .filter((block) =>
-        /^resource "aws_(?:db_instance|elasticache_replication_group|\w+_subnet_group|s3_bucket|kms_key|vpc|subnet)"/.test(block),
-      )
-      .flatMap((block) =>
-        block.match(
-          /^resource.*|^ {2}(?:count|for_each|name|identifier|replication_group_id|bucket\w*|engine|db_name|username|kms_key_id|\w*subnet_group_name|storage_encrypted|at_rest\w+|cidr_block) .*/gm,
-        )!,
-      )
-      .map((line) => line.replace(/ +/g, ' ')),
-  cdk: (read) => [
-    ...read('lib/stacks.ts').match(/prefix \+ '[\w-]+'/g)!,
-    ...['data-stack', 'constructs/database', 'constructs/cache'].flatMap((file) =>
-      // The construct that creates the users of programs is not a store.
-      read(`lib/${file}.ts`)
-        .replace(/new DatabaseUsers\([^;]*;/g, '')
-        .match(/new [\w.]*(?:Database\w*|Cache|SubnetGroup|ReplicationGroup)\(this, [^,]+|\b(?:databaseName|username|firstShard): '.*/g)!,
-    ),
-  ],
+/** The stores of `site.arch` in the manifest. Version 0.1 listed only the components. */
+function storesIn(read: (file: string) => string): unknown[] {
+  const { project, components, stores } = JSON.parse(read(MANIFEST)).kept;
+  const database = components.find(({ id }) => id === 'store');
+  return [project, database.key, stores?.find(({ key }) => key === database.key).settings.databaseName ?? 'store_db'];
+}
+
+/** The names of stores, and the settings whose change would replace one or detach its data. `test/export-tools/` has the real plans. */
+const IDENTITIES: Readonly<Record<string, (read: (file: string) => string) => unknown[]>> = {
+  terraform: storesIn,
+  cdk: storesIn,
   compose: (read) => {
     const { name, services, volumes } = parse(read('docker-compose.yml'));
     return [name, volumes, services.store.image, services.store.volumes, services.store.environment];
@@ -96,24 +82,29 @@ describe.each(EXPORT_TARGETS)('An edited export to %s', (target) => {
     const folder = new Map([MANIFEST, ...pathsToRead([], stored(target, MANIFEST))].map((file) => [file, stored(target, file)]));
     const read = (file: string): string => folder.get(file)!;
     const exportAgain = async () => {
-      const { files, kept, losses } = isExportTarget(target)
-        ? exportArchitecture(architecture, target, withTexts(read(MANIFEST), folder))
-        : await exportDesign({ architecture }, { target, previous: read(MANIFEST) });
-      const { write, manifest, conflicts } = reconcile(files, read(MANIFEST), folder, { kept });
-      expect([losses, conflicts.map((each) => [each.path, each.overlaps])]).toEqual([[], []]);
-      for (const file of [...write, manifest]) folder.set(file.path, file.text);
-      return write;
+      if (isExportTarget(target)) {
+        const { exported, comparison, isWritten } = await exportOver(folder, architecture, target, { markers: true });
+        expect([exported.losses, isWritten]).toEqual([[], true]);
+        return comparison;
+      }
+      const { files } = await exportDesign({ architecture }, { target, previous: read(MANIFEST) });
+      const comparison = reconcile(files, read(MANIFEST), folder);
+      for (const file of [...comparison.write, comparison.manifest]) folder.set(file.path, file.text);
+      return comparison;
     };
-    const paths = [...folder.keys()];
     const edits = folder.has('main.tf') ? EDITS_OF_CALLS : EDITS[target]!;
-    const stores = IDENTITIES[target]?.((file) => withDefaultRole(read(file), folder), paths);
+    const stores = IDENTITIES[target]?.(read);
     for (const [file, at, text] of edits) {
       expect(read(file)).not.toContain(text);
       folder.set(file, read(file).replace(at, text));
     }
-    await exportAgain();
+    const { conflicts, marked } = await exportAgain();
+    expect(conflicts).toEqual([]);
+    // Up to 0.2, the exports had line numbers, other sizes, and resources that are in modules now. The owner chooses the own lines.
+    if (sample.release >= '0.3') expect(marked).toEqual([]);
+    for (const { path, overlaps } of marked) folder.set(path, chooseEdits({ text: read(path), overlaps }));
     for (const [file, , text] of edits) expect(read(file)).toContain(text);
-    expect(IDENTITIES[target]?.((file) => withDefaultRole(read(file), folder), paths)).toEqual(stores);
-    expect(await exportAgain()).toEqual([]);
+    expect(IDENTITIES[target]?.(read)).toEqual(stores);
+    expect((await exportAgain()).write).toEqual([]);
   });
 });

@@ -4,7 +4,7 @@ import { exportArchitecture, type Exported } from '../../src/features/export/ind
 import type { TerraformSettings } from '../../src/model/terraform-settings.js';
 import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
-import { changesIn } from './terraform/adoption.js';
+import { changesIn } from './terraform/plan-changes.js';
 import { appliedFolder, type AppliedFolder } from './terraform/applied-folder.js';
 import { checkTerraform, filledIn } from './terraform/check.js';
 import { TERRAFORM } from './terraform/run.js';

@@ -16,7 +16,6 @@ export async function followGuide(_, { root, cli, aws, environment, report }) {
   const shell = (script, cwd = folder) => run('sh', ['-ec', script], cwd, env);
   fs.mkdirSync(root);
   fs.writeFileSync(path.join(root, 'design.arch'), blocksOf('arch')[0]);
-  fs.writeFileSync(path.join(root, '.archrc.json'), blocksOf('json')[0]);
   await run(process.execPath, [cli, .../^\$ spandrel (.*)/.exec(blocksOf('console')[0])[1].split(' ')], root, env);
   prepare(folder);
   const [apply, check, logs, destroy, clean] = blocksOf('sh');

@@ -114,7 +114,13 @@ describe('The old addresses', () => {
   const moved = (from: string, to: string): string => `moved {\n  from = ${from}\n  to   = ${to}\n}\n`;
 
   function movesFor(blocks: string[], labels: Record<string, string[]>, roles: readonly TerraformRole[] = TERRAFORM_ROLES): string[] {
-    const components = Object.entries(labels).map(([key, each]) => ({ id: key, kind: '', key, labels: each, print: '' }));
+    const components = Object.entries(labels).map(([key, each]) => ({
+      id: key,
+      kind: key === 'us' ? 'region' : '',
+      key,
+      labels: each,
+      print: '',
+    }));
     const root = readOldRoot(new Map([['data.tf', blocks.join('\n')]]), components, true);
     const { calls } = adoptResources(root, { project: 'shop', home: 'eu', components }, roles);
     return calls.flatMap((entry) => (entry.startsWith('moved ') ? entry.slice('moved '.length) : []));
@@ -140,14 +146,23 @@ describe('The old addresses', () => {
 
   test('of shards move together, and those of another region go to its calls', () => {
     const blocks = [resource('aws_db_instance.db_primary', 'db', '  for_each = local.db_shards\n'), resource('aws_kms_key.us_data', 'us')];
-    const components = [{ id: 'us', kind: 'region', key: 'us', labels: ['us'], print: '' }];
-    const root = readOldRoot(new Map([['data.tf', blocks.join('')]]), components, true);
-    expect(adoptResources(root, { project: 'shop', home: 'eu', components }, TERRAFORM_ROLES).calls).toEqual(
-      expect.arrayContaining([
-        'moved aws_db_instance.db_primary module.db.aws_db_instance.primary',
-        'moved aws_kms_key.us_data module.shared-in-us.aws_kms_key.data[0]',
-      ]),
-    );
+    expect(movesFor(blocks, { db: ['db'], us: ['us'] })).toEqual([
+      'aws_db_instance.db_primary module.db.aws_db_instance.primary',
+      'aws_kms_key.us_data module.shared-in-us.aws_kms_key.data[0]',
+    ]);
+  });
+
+  test('of a renamed region keep the move to their first instance', () => {
+    const blocks = [
+      resource('aws_vpc.west', 'us', '  count = var.us_vpc == null ? 1 : 0\n'),
+      moved('aws_vpc.us', 'aws_vpc.west'),
+      moved('aws_vpc.west', 'aws_vpc.west[0]'),
+    ];
+    expect(movesFor(blocks, { us: ['us', 'west'] })).toEqual([
+      'aws_vpc.us aws_vpc.west',
+      'aws_vpc.west aws_vpc.west[0]',
+      'aws_vpc.west[0] module.network-in-us[0].aws_vpc.this',
+    ]);
   });
 
   test('move only for the roles that a folder lacks', () => {

@@ -209,6 +209,10 @@ describe('the configuration file', () => {
     expect(schema.properties.terraform.properties.modules.propertyNames.enum).toEqual(TERRAFORM_ROLES);
   });
 
+  test.each(['flat', 'modules'])('opens with the layout %s of a stored file, which has no effect', async (layout) => {
+    expect(await read({ ...OWN, layout })).toEqual(await read(OWN));
+  });
+
   test.each([
     [{ modules: { servce: { source: './a' } } }, 'did you mean `service`'],
     [{ modules: { service: {} } }, 'needs a `source`'],

@@ -1,7 +1,5 @@
 /** Lists the changes of a plan, without those that have no effect. */
 import { isDeepStrictEqual } from 'node:util';
-import { type ExportFile } from '../../../src/features/export/index.js';
-import { filledIn } from './check.js';
 import type { TerraformPlan } from './evaluated-plan.js';
 
 type Values = Record<string, unknown>;
@@ -42,8 +40,4 @@ function permissionsIn(policy: string): string[] {
     /^(?:Action|Resource|\w+:\w+)$/.test(key) ? ([value].flat() as string[]).sort() : value;
   const { Statement = [] } = JSON.parse(policy.startsWith('{') ? policy : '{}', sorted) as { Statement?: { Resource?: string[] }[] };
   return [...new Set(Statement.flatMap(({ Resource = [''], ...rest }) => Resource.map((each) => JSON.stringify([each, rest]))))].sort();
-}
-
-export function withExampleValues(files: readonly ExportFile[]): ExportFile[] {
-  return filledIn(files).map((file) => (file.path === 'chosen.auto.tfvars' ? { ...file, text: file.text.replace(/^tags.*/m, '') } : file));
 }
