@@ -1,18 +1,27 @@
 import { exportArchitecture, reconcile, type Decisions, type Exported } from '../../../src/features/export/index.js';
 import { design } from './design.js';
+import { writeOldManifest } from './migration/old-folder.js';
 
 type Target = Parameters<typeof exportArchitecture>[1];
 
+export function manifestOf({ files, kept }: Pick<Exported, 'files' | 'kept'>): string {
+  return reconcile(files, null, new Map(), { kept }).manifest.text;
+}
+
 /** Exports a design, into the folder of an earlier export if there is one. */
-export async function exportOver(earlier: Exported | null, text: string, target: Target, decisions: Decisions = {}): Promise<Exported> {
-  const manifest = earlier && reconcile(earlier.files, null, new Map(), { kept: earlier.kept }).manifest.text;
+export async function exportOver(
+  earlier: (Exported & { isOld?: true }) | null,
+  text: string,
+  target: Target,
+  decisions: Decisions = {},
+): Promise<Exported> {
+  const manifest = earlier && (earlier.isOld ? writeOldManifest(earlier) : manifestOf(earlier));
   return exportArchitecture(await design(text), target, manifest, decisions);
 }
 
-/** A folder whose manifest records no sensitive settings, as those up to version 0.6. */
-export function withoutRecords(folder: Exported): Exported {
-  const { sensitive: _, ...kept } = folder.kept!;
-  return { ...folder, kept };
+/** The folder as 0.6.0 wrote it, without records of sensitive settings. */
+export function withoutRecords(folder: Exported): Exported & { isOld: true } {
+  return { ...folder, isOld: true };
 }
 
 /** The reasons why an export is not written, as `TYPE COMPONENT`. */

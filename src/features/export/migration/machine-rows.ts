@@ -8,8 +8,8 @@ import { offerProperty } from './offers.js';
 import { findDescription } from './old-texts.js';
 import { asking, BEFORE_0_3, IN_0_1, row, UP_TO_0_2, type Dropped, type Row, type Site } from './row.js';
 
-const STORES = ['database', 'cache', 'search', 'documents', 'graph'] as const;
-const MACHINE_TYPE = /\b(?:db|cache)\.\w+\.\w+|\b\w+\.\w+\.search\b/;
+const STORES = ['database', 'cache', 'search', 'documents', 'graph', 'kafka'] as const;
+const MACHINE_TYPE = /\b(?:db|cache|kafka)\.\w+\.\w+|\b\w+\.\w+\.search\b/;
 const UNKNOWN =
   'The README of the last export is missing, so its machines and read replicas are not known. Compare them with the plan before you deploy.';
 

@@ -23,7 +23,7 @@ function reviewBatches(isStream: boolean, usual: number): (consumer: FunctionPla
         const calls = listCallsTo(site.design, site.component.id).filter(({ from }) => from === queue);
         return asking(
           `It gets the messages of \`${queue}\` one at a time, in place of batches of ${size}.`,
-          offerCallOptions(calls, { batch: size, linger: '0s' }),
+          offerCallOptions(calls, { batch: size, linger: '1s' }),
         );
       });
   };

@@ -5,6 +5,7 @@ import { exportArchitecture, MANIFEST } from '../../../../src/features/export/in
 import { exportOver, type FolderName } from '../../../compatibility/upgrades/folders.js';
 import { workspace } from '../../../hosts/cli/run.js';
 import { design } from '../design.js';
+import { FIELDS } from '../migration/old-folder.js';
 
 const withStores = (stores: string) => `users clerks { rate: 10/s }
   region eu "eu-west-1" { load_balancer entry  app_server web { replicas: 2 }  worker mailer
@@ -20,7 +21,7 @@ const BROKER = 'message_queue mq { engine: rabbitmq }';
 const asReleased = (manifest: string) =>
   JSON.stringify(
     JSON.parse(manifest, (key, value) => {
-      if (key === 'written') return value.replace(/^\S+/, '0.4.0');
+      if (key === '') return { ...value, version: 1, kept: { ...value.kept, ...FIELDS['0.4'] } };
       return key === 'queues' ? undefined : key !== 'persistent' && value;
     }),
   );

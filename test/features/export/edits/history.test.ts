@@ -79,14 +79,7 @@ describe.each(TOOLS)('%s', (tool) => {
 test('the history is limited, but keeps an open loss', async () => {
   let last = exportArchitecture(await design('message_queue q { engine: sqs }'), 'terraform');
   for (let size = 10; size < 45; size++)
-    last = exportArchitecture(await design(volume(size)), 'terraform', JSON.stringify({ kept: last.kept }));
+    last = exportArchitecture(await design(volume(size)), 'terraform', manifestOf({ ...last, files: [] }));
   expect(last.kept!.history).toHaveLength(31);
   expect(last.losses).toMatchObject([{ component: 'q' }]);
-});
-
-test('an invalid history is ignored', async () => {
-  const history = [null, 1, [null, { key: '${x}', openLoss: true }, { key: 's', stores: [{ type: 'x' }], zones: 'many', openLoss: true }]];
-  const architecture = await design(volume(10));
-  const exported = exportArchitecture(architecture, 'terraform', JSON.stringify({ kept: { history } }), { notDeployed: ['s'] });
-  expect(exported).toEqual(exportArchitecture(architecture, 'terraform'));
 });

@@ -76,7 +76,7 @@ describe('Another zone for the region of a Kafka cluster', () => {
   const text = (zones) => `region home "us-east-1" { zones: ${zones} }
     users u { rate: 1/s } load_balancer lb { in: home } app_server api { in: home }
     message_queue log { in: home engine: kafka replicas: 6 } worker w { in: home } flow f { u -> lb -> api ~> log ~> w }`;
-  const manifest = ({ kept }) => JSON.stringify({ version: 1, source: 'd.arch', kept, files: [] });
+  const manifest = ({ kept }) => JSON.stringify({ version: 2, source: 'd.arch', kept, files: [] });
   const cluster = (of) => built(of).text('aws_msk_cluster');
 
   test.each(['terraform', 'cdk'])('leaves the cluster in its zones, because AWS would replace it (%s)', async (target) => {
@@ -97,7 +97,7 @@ describe('Another zone for the region of a Kafka cluster', () => {
 
 test('a rename beside a resize gets the advice to rename first, which then loses nothing', async () => {
   const over = async (earlier: Exported | null, store: string): Promise<Exported> =>
-    exportArchitecture(await design(`${BASE} ${store}`), 'cdk', earlier && JSON.stringify({ files: [], kept: earlier.kept }));
+    exportArchitecture(await design(`${BASE} ${store}`), 'cdk', earlier && JSON.stringify({ version: 2, files: [], kept: earlier.kept }));
   const first = await over(null, 'sql_database db { in: home  storage: 20GiB }');
   const resized = 'sql_database orders { in: home  storage: 50GiB }';
   expect((await over(first, resized)).losses).toMatchObject([

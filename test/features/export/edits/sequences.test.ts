@@ -116,15 +116,10 @@ test('the dead-letter topic of a cluster stays when its last function is removed
   expect(code).toContain('resource "aws_msk_topic" "module.s.aws_msk_topic.this[dead_letters]"');
 });
 
-test('invalid stores and addresses in a manifest are ignored', async () => {
-  const store = { key: 's', component: 's', type: 'postgres', region: 'us-east-1' };
-  const stores = [
-    null,
-    { ...store, type: 'constructor' },
-    { ...store, settings: { storage: '9', version: '${x}', layout: 7, toString: 1 } },
-  ];
+test('settings and addresses of an unknown form in a manifest are ignored', async () => {
   const architecture = await design('sql_database s {}');
-  const { files, losses } = exportArchitecture(architecture, 'terraform', JSON.stringify({ kept: { stores, retained: ['a }', 3] } }));
-  expect(files).toEqual(exportArchitecture(architecture, 'terraform').files);
-  expect(losses).toEqual([]);
+  const { files, kept } = exportArchitecture(architecture, 'terraform');
+  const stores = kept!.stores!.map((store) => ({ ...store, settings: { ...store.settings, version: '${x}', toString: 1 } }));
+  const manifest = JSON.stringify({ version: 2, files: [], kept: { ...kept, stores, retained: ['a }'] } });
+  expect(exportArchitecture(architecture, 'terraform', manifest)).toMatchObject({ files, losses: [] });
 });

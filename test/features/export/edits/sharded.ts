@@ -1,6 +1,7 @@
 import { exportArchitecture, reconcile, type Exported, type ExportTarget } from '../../../../src/features/export/index.js';
 import type { Architecture } from '../../../../src/model/index.js';
 import { design } from '../design.js';
+import { writeOldManifest } from '../migration/old-folder.js';
 
 export function sharded(shards: number, more = ''): Promise<Architecture> {
   return design(`
@@ -11,10 +12,11 @@ export function sharded(shards: number, more = ''): Promise<Architecture> {
     ${more}`);
 }
 
-/** The manifest of an export, without some fields. */
+/** The manifest of an export. Without some fields, it has version 1. */
 export function manifestOf({ kept }: Exported, without: readonly string[] = []): string {
-  const { text } = reconcile([], null, new Map(), { kept }).manifest;
-  return JSON.stringify(JSON.parse(text), (name, value: unknown) => (without.includes(name) ? undefined : value));
+  if (without.length === 0) return reconcile([], null, new Map(), { kept }).manifest.text;
+  const old = JSON.parse(writeOldManifest({ files: [], kept }));
+  return JSON.stringify(old, (name, value: unknown) => (without.includes(name) ? undefined : value));
 }
 
 /** A manifest as version 0.2 wrote it. */

@@ -1,8 +1,7 @@
 // The states of a folder in which a loss of data could go unnoticed.
 import { describe, expect, test } from 'vitest';
 import { UnreadableFolder } from '../../../../src/api/refusal.js';
-import { findDamage } from '../../../../src/features/export/folder/manifest-damage.js';
-import { MANIFEST } from '../../../../src/features/export/folder/manifest.js';
+import { MANIFEST, readManifest } from '../../../../src/features/export/folder/manifest.js';
 import { exportOver, recordOf, RELEASES, type FolderName } from '../../../compatibility/upgrades/folders.js';
 import { design } from '../design.js';
 
@@ -29,7 +28,7 @@ describe('A manifest', () => {
     ['`files`', '{ "version": 1, "files": {} }'],
     ['`files`', manifest.replace('"sha256"', '"hash"')],
     ['`next`', manifest.replace('"kept"', '"next": 1, $&')],
-    ['`kept`', manifest.replace('"kept"', '"kept": [], "other"')],
+    ['`kept`', manifest.replace('"kept"', '"kept": 1, "other"')],
     ['`kept.project`', manifest.replace(/"project": ".*"/, '"project": 7')],
     ['`kept.components`', manifest.replace('"key": "web"', '"key": "orders"')],
     ['`kept.components`', manifest.replace('"labels"', '"names"')],
@@ -61,8 +60,8 @@ describe('A manifest', () => {
 
   test('of each release is intact', () => {
     const folders = RELEASES.flatMap((release) => [release, `portal/${release}`]).flatMap((name) => Object.values(recordOf(name)));
-    const damages = folders.flatMap((files) => (typeof files === 'string' ? [] : findDamage(files[MANIFEST]!)));
-    expect(new Set(damages)).toEqual(new Set([null]));
+    const versions = folders.flatMap((files) => (typeof files === 'string' ? [] : readManifest(files[MANIFEST]!).version));
+    expect(new Set(versions)).toEqual(new Set([1]));
   });
 });
 

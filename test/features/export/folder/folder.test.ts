@@ -126,9 +126,9 @@ describe('two exports into one folder', () => {
 });
 
 test('a manifest of a newer version is rejected', async () => {
-  const texts = new Map([[MANIFEST, '{ "version": 2, "files": [] }']]);
+  const texts = new Map([[MANIFEST, '{ "version": 3, "files": [] }']]);
   await expect(put(folder(texts), OLD, holder(1))).rejects.toThrow(
-    '.spandrel.json was written by a newer version of Spandrel (format 2; this version reads up to 1)',
+    '.spandrel.json was written by a newer version of Spandrel (format 3; this version reads up to 2)',
   );
   expect(plain(texts)).toEqual({});
 });

@@ -162,13 +162,13 @@ describe('A manifest is untrusted', () => {
     '{"files":[{"path":"__proto__"}]}',
     '\u0000',
     '{"__proto__":{"files":[]}}',
-  ])('%j counts as empty', (text) => {
-    expect(pathsToRead([], text)).toEqual([]);
-    expect(reconcile([file('a.tf')], text, new Map([['a.tf', 'mine\n']])).conflicts).toMatchObject([{ path: 'a.tf' }]);
+  ])('%j is refused', (text) => {
+    expect(() => reconcile([file('a.tf')], text, nothing)).toThrow('Restore it from version control');
   });
 
   test('paths outside the folder are dropped', () => {
     const text = JSON.stringify({
+      version: 2,
       files: ['../../etc/passwd', '/etc/passwd', 'C:\\x', 'a/../../x', '.', '..', MANIFEST].map((path) => entry(path)),
     });
     expect(pathsToRead([], text)).toEqual([]);
