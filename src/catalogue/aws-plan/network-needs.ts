@@ -26,11 +26,6 @@ export function inGivenNetwork(plan: Plan): Plan {
   return { ...plan, regions, placements, peerings: [] };
 }
 
-/** False for a folder of version 0.2 or earlier. Its owner may have added the settings of an account by hand, and new ones would conflict with them. */
-export function hasAccountInputs({ regions }: Plan): boolean {
-  return regions.every(({ vpc }) => vpc !== 'own');
-}
-
 interface Design {
   readonly name: string;
   /** The components that a function calls, and that get no resources. */

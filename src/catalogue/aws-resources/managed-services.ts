@@ -374,8 +374,6 @@ export interface UsersPlan extends Managed {
   /** True if multi-factor authentication is required. */
   readonly mfa: boolean;
   readonly tokenMinutes: number;
-  /** True for the Plus plan with threat protection. Otherwise it has the Essentials plan. */
-  readonly threatProtection: boolean;
   /** True if sign-in, sign-up and password resets need IAM credentials. */
   readonly signed: boolean;
   readonly signUp: 'open' | 'closed';
@@ -391,11 +389,9 @@ export interface SchedulePlan extends Managed {
   readonly home: string;
   /** Key of its target. */
   readonly target: string;
-  /** `rate(…)`, `cron(…)` or `at(…)`. Null for a single run that has a command instead of a schedule. */
+  /** `rate(…)` or `cron(…)`. Null for a single run that has a command instead of a schedule. */
   readonly expression: string | null;
-  /** The tasks, invocations or messages of each run. */
-  readonly starts: number;
-  /** The run that its one task gets as variables. Null when each start is one request. */
+  /** The run that its one task gets as variables. Null when a run is one request. */
   readonly run: ScheduleRunLoad | null;
   /** The interval of the expression; null for a single run. */
   readonly everySeconds: number | null;
@@ -479,8 +475,6 @@ export interface CdnOriginPlan {
   readonly cachedPaths: readonly RequestMatch[] | null;
   /** The routes among `cachedPaths` whose responses are not cached. */
   readonly uncachedPaths: readonly RequestMatch[];
-  /** True if it gets the `Host` header of the viewer, which is then part of the cache key. */
-  readonly getsViewerHost: boolean;
   /** Set if its name leads to a closed origin, which requires the token. */
   readonly getsToken?: true;
   /** Set if a function replaces `X-Forwarded-For` with the address of the viewer, for a rate limit. */

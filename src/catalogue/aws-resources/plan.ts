@@ -87,11 +87,8 @@ export interface RegionPlan {
   /** Quota of concurrent Lambda instances that the design assumes. */
   readonly functionQuota: number;
   readonly network: NetworkPlan;
-  /**
-   * The source of its VPC. `optional`: an input, or else created. `given`: a required input. `own`: created, at the Terraform addresses of versions
-   * up to 0.2, to which the owner's files can refer. `none`: nothing runs in a VPC.
-   */
-  readonly vpc: 'optional' | 'given' | 'own' | 'none';
+  /** The source of its VPC. `optional`: an input, or else created. `given`: a required input. `none`: nothing runs in a VPC. */
+  readonly vpc: 'optional' | 'given' | 'none';
   /** True if its private subnets reach the internet, through a NAT gateway in each zone. */
   readonly hasNat: boolean;
   readonly services: readonly ServicePlan[];
@@ -281,8 +278,8 @@ export interface ServicePlan {
   /** CPU units: 1024 per vCPU. */
   readonly cpu: number;
   readonly memory: number;
-  /** MiB that `/tmp` and each folder of `writable` can take of that memory. Absent when they are volumes on the disk. */
-  readonly tmpfs?: number;
+  /** MiB that `/tmp` and each folder of `writable` can take of that memory. */
+  readonly tmpfs: number;
   /** The instance type of each task; null for Fargate. */
   readonly machine: MachinePlan | null;
   /** The share of its tasks on Spot, in whole percent. It is 1 with a `machine`, and absent in place of 0. */

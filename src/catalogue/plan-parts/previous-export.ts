@@ -32,8 +32,6 @@ export interface PreviousExport {
   readonly providers?: readonly string[];
   /** The regions and functions with a VPC, as `KEY=vpc`. */
   readonly networks?: readonly string[];
-  /** The earlier and current places of the callers of Terraform modules, as `service:KEY=api,module.api`. A folder without the list stays flat. */
-  readonly modules?: readonly string[];
   /** The roles, settings and earlier addresses of a Terraform folder with a module call for each component. Each entry is a kind with its words. */
   readonly calls?: readonly string[];
   /** In the CDK: the user's constructs with which each store counts as deployed, as `KEY=SOURCES.MAJORS`. */

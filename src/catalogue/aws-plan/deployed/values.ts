@@ -55,8 +55,7 @@ export function valuesOf(resource: Resource, component: Component): Values {
       return {
         every: resource.everySeconds ?? undefined,
         overlap: 'allow',
-        ...(resource.run === null && { count: resource.starts }),
-        ...(resource.starts > 1 && { jitter: 0 }),
+        ...(resource.run === null && { count: 1 }),
       };
     case 'queue':
       return { retention: resource.retentionSeconds, visibility_timeout: resource.visibilitySeconds, max_receives: resource.maxReceives };

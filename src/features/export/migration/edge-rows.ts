@@ -213,7 +213,7 @@ export const EDGE_ROWS: readonly Row[] = [
   ),
   row('threat_protection', ['users'], IN_0_1, () =>
     asking(
-      'It moves from the Plus plan of Cognito to Essentials, and loses the threat protection. Write `mfa: on` against stolen passwords.',
+      'It moves from the Plus plan of Cognito to Essentials, and loses the threat protection. To keep that, set `threat_protection` in the exported call (CDK: `threatProtection`).',
     ),
   ),
   row('false_alarms', [...PROXIES, 'service', 'function'], ONLY_LISTED, () => ({

@@ -60,9 +60,9 @@ function planSchedule(view: ComponentView<'schedule'>, context: PlanContext): Pl
       ),
       'broken',
     );
-  const starts = startsOf(view, target, context);
+  const run = planRun(view, target, context);
   // The window delays the one start of a run. A task that has the spread needs none.
-  const window = starts.run ? 0 : view.jitter;
+  const window = run ? 0 : view.jitter;
   return {
     as: 'managed',
     plan: {
@@ -72,18 +72,18 @@ function planSchedule(view: ComponentView<'schedule'>, context: PlanContext): Pl
       home: context.originOf(target).key,
       target: context.originOf(target).key,
       ...timingOf(view, context),
-      ...starts,
+      run,
       delivery: DELIVERY,
       flexibleMinutes: window > 0 ? Math.min(1440, Math.max(1, Math.round(window / MINUTE))) : null,
     },
   };
 }
 
-function startsOf(view: ComponentView<'schedule'>, target: Component, context: PlanContext): Pick<SchedulePlan, 'starts' | 'run'> {
+function planRun(view: ComponentView<'schedule'>, target: Component, context: PlanContext): SchedulePlan['run'] {
   const { component } = view;
   const note = context.note.bind(context, component);
   const run = scheduleOf(view);
-  if (run.count === 1) return { starts: 1, run: null };
+  if (run.count === 1) return null;
   if (!context.isBuilt(target, 'service')) {
     note(
       caused(
@@ -92,10 +92,10 @@ function startsOf(view: ComponentView<'schedule'>, target: Component, context: P
       ),
       'broken',
     );
-    return { starts: 1, run: null };
+    return null;
   }
   note(runNote(run, target.id));
-  return { starts: 1, run };
+  return run;
 }
 
 function timingOf(view: ComponentView<'schedule'>, context: PlanContext): Pick<SchedulePlan, 'expression' | 'everySeconds'> {

@@ -63,7 +63,6 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
       matches,
       cachedPaths,
       uncachedPaths: uncachedPathsOf(calls, cachedPaths),
-      getsViewerHost: on === 'balancer',
       ...(on !== 'bucket' && planAdmission(source, context, note)),
       timeout: on === 'bucket' ? null : readTimeout(source, note),
       grpc: on === 'balancer' && calls.some(({ protocol }) => protocol === 'grpc'),

@@ -39,7 +39,6 @@ function planUsers(view: ComponentView<'identity_provider'>, context: PlanContex
       port: null,
       mfa: view.mfa,
       tokenMinutes,
-      threatProtection: false,
       signed,
       ...accountsOf(view, context),
     },

@@ -11,7 +11,7 @@ const VARYING = new Set(['ap-northeast-1', 'us-west-1']);
 
 /** The Terraform variable for the zones of new subnets. Null for a region that needs none. */
 export function zonesVariable({ key, code, vpc }: RegionPlan): string | null {
-  return VARYING.has(code) && (vpc === 'optional' || vpc === 'own') ? `${key}_availability_zones` : null;
+  return VARYING.has(code) && vpc === 'optional' ? `${key}_availability_zones` : null;
 }
 
 export function zoneNotes({ name, regions }: Plan, tool: Tool): PlanNote[] {
