@@ -94,7 +94,7 @@ function pairs(
   });
 }
 
-/** Released exports have stored the hashes of aliases. */
+/** A stored hash has the alias of a property. */
 function hashedEntry({ lineage, properties }: Component, name: string): readonly [string, unknown] {
   const spelling = spellingOf(lineage, name);
   const value = properties[name];
@@ -102,7 +102,7 @@ function hashedEntry({ lineage, properties }: Component, name: string): readonly
 }
 
 /** Returns a function that hashes the properties of a component. References to other components are left out, because those can be renamed too. */
-function propertyHashes({ components }: Architecture): (component: Component) => string {
+export function propertyHashes({ components }: Architecture): (component: Component) => string {
   const names = new Set(components.flatMap(({ id, name }) => [id, name]));
   const withoutNames = (_: string, value: unknown): unknown => (typeof value === 'string' && names.has(value) ? '' : value);
   return (component) => {

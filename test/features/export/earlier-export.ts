@@ -1,12 +1,9 @@
-import { exportArchitecture, reconcile, type Decisions, type Exported } from '../../../src/features/export/index.js';
+import { exportArchitecture, type Decisions, type Exported } from '../../../src/features/export/index.js';
 import { design } from './design.js';
+import { manifestOf } from './manifest.js';
 import { writeOldManifest } from './migration/old-folder.js';
 
 type Target = Parameters<typeof exportArchitecture>[1];
-
-export function manifestOf({ files, kept }: Pick<Exported, 'files' | 'kept'>): string {
-  return reconcile(files, null, new Map(), { kept }).manifest.text;
-}
 
 /** Exports a design, into the folder of an earlier export if there is one. */
 export async function exportOver(

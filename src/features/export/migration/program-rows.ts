@@ -109,7 +109,7 @@ export const PROGRAM_ROWS: readonly Row[] = [
     ({ program: { writable, hasWritableRoot } }) =>
       (!hasWritableRoot || writable.length > 0) &&
       asking(
-        '`/tmp` and the folders of `writable` move from the disk into memory, and can take half of it. If it writes large files there, raise its `memory`, or delete `tmpfs_mib` from the exported call (CDK: `tmpfsMiB`).',
+        '`/tmp` and the folders of `writable` move from the disk into memory, and can take half of it. If it writes large files there, raise its `memory`.',
       ),
   ),
 

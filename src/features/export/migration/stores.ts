@@ -2,19 +2,20 @@
 import { plan } from '../../../catalogue/aws-plan/plan.js';
 import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
-import { viewAt } from '../../../catalogue/contracts/view.js';
+import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
 import { engineOf } from '../../../catalogue/kinds/data/sql_database/engines/index.js';
 import { isSameStore, type ExportedStore, type StoreSettings } from '../../../catalogue/plan-parts/exported-stores.js';
 import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { PreviousComponent, PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { TWO_DIGITS } from '../../../catalogue/plan-parts/shard-order.js';
-import { hostIdOf, type Architecture } from '../../../model/index.js';
+import { propertyHashes } from '../../../catalogue/plan/stable-names.js';
+import { hostIdOf, type Architecture, type Component } from '../../../model/index.js';
 import { storesIn } from '../edits/stores.js';
 import { MANIFEST } from '../folder/manifest.js';
 import { README } from '../output/files.js';
 import type { MigratePart, MigrationStep } from './contract.js';
 import { hasKind, type OldFolder } from './old-folder.js';
-import { findDeclarations } from './old-texts.js';
+import { findDeclarations, findDescription } from './old-texts.js';
 
 const KINDS_WITH_DATA = ['data_store', 'storage', 'message_queue', 'identity_provider', 'backup', 'prometheus', 'grafana'];
 
@@ -25,7 +26,7 @@ export const migrateStores: MigratePart = (old, kept, { design, target }) => {
   const listed = ordered(old.isUpTo('0.4.0') ? withDataRoles(kept, design) : (kept.stores ?? []));
   const history = kept.history?.map((revision) => revision.map((state) => ({ ...state, stores: ordered(state.stores) })));
   const known = { ...kept, stores: listed, ...(history && { history }) };
-  const stores = old.kept.extras ? listed : [...listed, ...findUnlistedStores(known, design, tool)];
+  const stores = old.kept.extras ? listed : [...listed, ...findUnlistedStores(old, known, design, tool)];
   return {
     kept: { ...known, stores },
     review: (built) => (old.kept.stores || !built.plan ? [] : findUnknownLosses(old, design, built.plan, built.kept?.stores ?? [])),
@@ -60,7 +61,7 @@ function withDataRoles({ stores = [], components, unbuilt = [] }: PreviousExport
 }
 
 /** The stores of 0.1 count as deployed as the design has them, but without the settings that only a new store can get. */
-function findUnlistedStores(kept: PreviousExport, design: Architecture, tool: Tool): ExportedStore[] {
+function findUnlistedStores(old: OldFolder, kept: PreviousExport, design: Architecture, tool: Tool): ExportedStore[] {
   const { stores = [], components } = kept;
   const first = plan(design, kept);
   const isUnlisted = ({ key, component, type }: ExportedStore): boolean => {
@@ -70,18 +71,23 @@ function findUnlistedStores(kept: PreviousExport, design: Architecture, tool: To
   };
   const bare = storesIn(first, tool)
     .filter(isUnlisted)
-    .map((store) => withShardOrder({ ...store, settings: listFirstSettings(store, design) }, tool));
+    .map((store) => withShardOrder({ ...store, settings: listFirstSettings(old, store, design) }, tool));
   const deployed = storesIn(plan(design, { ...kept, stores: [...stores, ...bare] }), tool);
   return deployed.filter((store) => bare.some((each) => isSameStore(each, store)));
 }
 
-function listFirstSettings({ component, settings }: ExportedStore, design: Architecture): StoreSettings {
+function listFirstSettings(old: OldFolder, { key, component, settings }: ExportedStore, design: Architecture): StoreSettings {
   const { layout, shards, source, version } = settings;
   const database = viewAt(design, component, 'sql_database');
   if (!database || layout === undefined || shards === undefined) return {};
   // 0.1 built the default in place of a version such as `5.7.44-rds.20260624`.
   const built = version?.includes('-rds.') ? { version: engineOf(database).aws.version } : {};
-  return { layout, shards, ...built, ...(source !== undefined && { source }) };
+  // The names of a database tell whether its first export had read replicas.
+  const previous = old.kept.components.find((each) => each.key === key);
+  const description = previous && findDescription(old, previous);
+  const hadReaders = description?.includes('read replica') ?? database.replication_factor > 1;
+  const unsharded = hadReaders ? 'replicated' : 'single';
+  return { layout: layout === 'sharded' ? layout : unsharded, shards, ...built, ...(source !== undefined && { source }) };
 }
 
 /** Without a list of stores, only one whose properties and region are unchanged is known to keep its data. */
@@ -92,10 +98,28 @@ function findUnknownLosses(old: OldFolder, design: Architecture, built: Plan, st
   return old.kept.components.filter(holdsData).flatMap((before) => {
     const after = built.kept.components.find(({ key }) => key === before.key);
     if (!after) return describeLoss(before.id, 'It has left the design');
-    if (after.kind !== before.kind || after.print !== before.print) return describeLoss(after.id, 'Its properties have changed');
+    if (after.kind !== before.kind || !isOnlyStated(before, componentAt(design, after.id), design))
+      return describeLoss(after.id, 'Its properties have changed');
     const own = lasting.find(({ key, component }) => key === before.key && component === after.id);
     return own && hasMoved(old, before, own, built) ? describeLoss(after.id, `It is in ${own.region} now`) : [];
   });
+}
+
+/** The properties that the migration offers to add to a store. None of them replaces it. */
+const OFFERED = ['instance', 'master_eligible', 'max_receives', 'visibility_timeout'];
+
+/** True if a component has its old properties, except for those that keep a setting of the old folder. */
+function isOnlyStated({ print }: PreviousComponent, component: Component | null | undefined, design: Architecture): boolean {
+  if (!component) return false;
+  const { properties } = component;
+  const factor = properties.replication_factor;
+  let states = [
+    component,
+    ...(typeof factor === 'number' ? [{ ...component, properties: { ...properties, replication_factor: factor - 1 } }] : []),
+  ];
+  for (const offered of OFFERED)
+    states = states.flatMap((state) => [state, { ...state, written: state.written.filter(({ name }) => name !== offered) }]);
+  return states.map(propertyHashes(design)).includes(print);
 }
 
 function describeLoss(component: string, change: string): MigrationStep {

@@ -126,3 +126,27 @@ test.each([
   expect(settings).toMatchObject(expected);
   expect([losses, settings.iamOnly, settings.ignoresCase]).toEqual([[], undefined, undefined]);
 });
+
+describe('A database of 0.1 with a read replica beside its standby', () => {
+  const record = recordOf('portal/0.1');
+  const exportText = async (text: string) =>
+    (await exportOver(new Map(Object.entries(record.cdk!)), await design(text, 'portal.arch'), 'cdk')).exported;
+
+  test('keeps the names of its first export without that replica', async () => {
+    const { kept } = await exportText(record.design);
+    expect(kept!.stores!.find(({ key }) => key === 'store')!.settings.layout).toBe('replicated');
+  });
+
+  test('loses no data by the edit that keeps the replica', async () => {
+    const exported = await exportText(record.design.replace('replicas: 1  backup', 'replication_factor: 3  backup'));
+    expect([exported.losses, listDropped(exported)]).toEqual([[], expect.not.stringContaining('read replicas')]);
+  });
+});
+
+test('A file system that 0.1 built empty in a standby region does not become a replica', async () => {
+  const text = `region east "us-east-1" { app_server web  file_storage files  web -> files }  region west "us-west-2"
+    disaster_recovery plan { strategy: warm_standby  primary: east  secondary: west }`;
+  const sourcesOf = async (release: '0.1' | '0.6') =>
+    (await (await openOldFolder(text, { release }))()).kept!.stores!.flatMap(({ settings }) => settings.source ?? []);
+  expect([await sourcesOf('0.1'), await sourcesOf('0.6')]).toEqual([[], ['files']]);
+});
