@@ -108,3 +108,8 @@ export function describeCache(built: PlannedResource): string | null {
   if (built.plan.engine === 'memcached') return `ElastiCache for Memcached: ${shards} × ${nodeType}`;
   return `ElastiCache for Valkey: ${shards} ${shards === 1 ? 'shard' : 'shards'} of ${1 + replicas} × ${nodeType}`;
 }
+
+/** True if a cache has an auth token. Memcached has none. */
+export function hasToken({ engine }: CachePlan): boolean {
+  return engine === 'valkey';
+}

@@ -8,7 +8,7 @@ const HEADER = '# Pull requests fold these generated files. Delete the line of a
 const ATTRIBUTES = ['linguist-generated', 'gitlab-generated'];
 
 /** Files without a decision of the design, beside those of the library. */
-const MECHANICAL = /^(?:moved_from_0\.2\.tf|lib\/(?:copies|peering)-stack\.ts)$/;
+const MECHANICAL = /^(?:moved_from_0\.2\.tf|unexposed\.tf|lib\/(?:copies|peering)-stack\.ts)$/;
 
 /** Adds `.gitattributes` before the README. Its last line never changes, so the lines that an owner appends cause no conflict. */
 export function withGeneratedMarks(files: readonly ExportFile[]): readonly ExportFile[] {

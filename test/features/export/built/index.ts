@@ -37,7 +37,8 @@ export function built({ files }: { readonly files: readonly ExportFile[] }, vari
     const isOpen = dotted(attributes.get('type')) === 'string' && !name.endsWith('_domain');
     return isOpen || !examples ? reference(`var.${name}`) : evaluate(parsed(examples).attributes.get(name), scope);
   };
-  const root = new ModuleInstance(files, inputs, plannedAttribute);
+  const used = files.filter(({ path }) => path !== 'unexposed.tf');
+  const root = new ModuleInstance(used, inputs, plannedAttribute);
   root.checkInputs(Object.keys(variables));
   const all = root.resources();
   const selected = (of: Selection = /./): Instance[] => all.filter(({ address }) => isSelected(address, of));

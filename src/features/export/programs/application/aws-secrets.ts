@@ -1,10 +1,11 @@
 // The variables of a program on AWS that Secrets Manager holds.
+import { hasToken } from '../../../../catalogue/aws-resources/elasticache.js';
 import type { Origin } from '../../../../catalogue/aws-resources/plan-parts.js';
 import type { DatabasePlan, Dependency, Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import type { DerivedVariable } from '../../../../catalogue/contracts/program.js';
 import { shardOrder } from '../../../../catalogue/plan-parts/shard-order.js';
 import type { ProgramPlan } from './aws-endpoints.js';
-import { hasToken, isSharded, listDatabases, type Caller, type SecretArn, type SecretField, type Value } from './aws-values.js';
+import { isSharded, listDatabases, type Caller, type SecretArn, type SecretField, type Value } from './aws-values.js';
 import { connectedCallees, getsSecretOf, secretField, wayTo } from './connection-fields.js';
 import { LOGIN_VARIABLES, variableName } from './contract.js';
 import { externalVariable, withKeys } from './external-services.js';

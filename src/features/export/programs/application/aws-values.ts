@@ -73,11 +73,6 @@ export function isSharded({ shards }: DatabasePlan): boolean {
   return shards.length > 1;
 }
 
-/** True if a cache has an auth token. Memcached has none. */
-export function hasToken({ engine }: CachePlan): boolean {
-  return engine === 'valkey';
-}
-
 /** The ends of the names of the variables for the callers of a managed service. */
 const LINKS: Readonly<Record<ManagedPlan['is'], readonly string[]>> = {
   table: ['table'],

@@ -1,4 +1,5 @@
 // The values that a caller needs of a resource. `{name}` in a text is a field of the input, and of the output that fits it.
+import { hasToken } from '../../../../catalogue/aws-resources/elasticache.js';
 import type { ManagedPlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type {
   ConnectedPlan,
@@ -75,7 +76,7 @@ export function wayTo({ resource, speaksHttp }: Pick<ConnectedPlan, 'resource' |
     case 'balancer':
       return { ...NONE, variables: [ADDRESS] };
     case 'cache':
-      return { ...NONE, variables: [ADDRESS], ...(plan.engine === 'valkey' && { secrets: ['auth_token'], others: [KEY] }) };
+      return { ...NONE, variables: [ADDRESS], ...(hasToken(plan) && { secrets: ['auth_token'], others: [KEY] }) };
     case 'database':
       return databaseWay(plan);
     case 'managed':

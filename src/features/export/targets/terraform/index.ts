@@ -28,6 +28,7 @@ import { comment, type Item } from './syntax/hcl.js';
 import { printFile } from './syntax/print.js';
 import { listVariables } from './variables/index.js';
 import { exampleFile, variableBlocks } from './variables/input.js';
+import { unexposedFile } from './variables/unexposed.js';
 
 interface History {
   readonly manifest: string | null;
@@ -76,29 +77,17 @@ export function terraformExport(plan: Plan, sections: string, history: History, 
   // The calls ask for their tags when they are printed, so they come before the locals.
   const main = mainFile(calls);
   const tests = testFile(root, inputs);
-  const paths = pathsIn(history.manifest);
-  // An export deletes no files, so a file without blocks is emptied if the last export had it.
-  const file = (path: string, items: readonly Item[], heading?: string): ExportFile[] =>
-    items.length > 0 || paths.includes(path)
-      ? [{ path, text: printFile(heading === undefined ? items : [comment(heading), ...items]) }]
-      : [];
-  const listedHeading = 'These blocks keep the resources in a state of Spandrel 0.2. They change no other state.';
-  const files = [
+  const printed = [
     ...file('terraform.tf', terraformFile(plan.system === undefined ? [] : providers)),
     ...file('providers.tf', providerBlocks),
     ...file('locals.tf', localsFile(root)),
     ...file('variables.tf', variableBlocks(inputs)),
+    ...(folder.leavesUndeclared ? [] : unexposedFile(hidden)),
     ...file('main.tf', main),
     ...RESOURCE_FILES.flatMap((path) => file(path, resourceFile(root, path))),
-    ...['messaging.tf', 'search.tf', 'analytics.tf', 'recovery.tf'].flatMap((path) => file(path, [])),
     ...file('moved.tf', [...moves.items, ...retired.items]),
-    ...file(LISTED_MOVES, moves.listed, moves.listed.length > 0 ? listedHeading : undefined),
+    ...file(LISTED_MOVES, moves.listed, 'These blocks keep the resources of a state with earlier addresses. They change no other state.'),
     ...file('removed.tf', removed, 'Resources that have left the design. They stay in the account until you delete them there.'),
-    ...file(
-      `${ALLOW_DESTROY}.example`,
-      [],
-      `To destroy or replace stores with their data, copy their blocks to ${ALLOW_DESTROY}. Delete that file afterwards.`,
-    ),
     { path: 'outputs.tf', text: printFile(outputsFile(root)) },
     { path: 'terraform.tfvars.example', text: printFile(exampleFile(inputs)) },
     ...file(TESTS, tests),
@@ -109,8 +98,9 @@ export function terraformExport(plan: Plan, sections: string, history: History, 
     { path: '.gitignore', text: GITIGNORE },
     { path: 'README.md', text: terraformReadme(root, { inputs, hiddenInputs: hidden, providers, hasTests: tests.length > 0, sections }) },
   ];
+  const files = printed.filter(({ path }) => plan.system === undefined || !ROOT_FILES.includes(path));
   return {
-    files: files.filter(({ path }) => plan.system === undefined || !ROOT_FILES.includes(path)),
+    files: [...emptyFiles(pathsIn(history.manifest), files), ...files],
     kept: {
       retained,
       places,
@@ -128,4 +118,17 @@ function buildRenamed(plan: Plan, folder: Folder, relocated: ReadonlySet<string>
   const draft = buildRoot(plan, folder, { relocated, renamed: new Map() });
   const renames = findRenames(draft.declared, plan.kept);
   return { root: renames.present.size === 0 ? draft : buildRoot(plan, folder, { relocated, renamed: renames.present }), renames };
+}
+
+/** No file without blocks. */
+function file(path: string, items: readonly Item[], heading?: string): ExportFile[] {
+  if (items.length === 0) return [];
+  return [{ path, text: printFile(heading === undefined ? items : [comment(heading), ...items]) }];
+}
+
+/** An export deletes no files, so it empties the code of the root that the last export had and this one lacks. */
+function emptyFiles(previous: readonly string[], files: readonly ExportFile[]): ExportFile[] {
+  const current = new Set(files.map(({ path }) => path));
+  const isRootCode = (path: string): boolean => path === TESTS || /^[^/]+\.tf(?:\.example)?$/.test(path);
+  return previous.filter((path) => isRootCode(path) && !current.has(path)).map((path) => ({ path, text: '' }));
 }

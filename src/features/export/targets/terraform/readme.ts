@@ -1,6 +1,5 @@
 import { shortList } from '../../../../base/index.js';
 import { canBeSmall } from '../../../../catalogue/aws-plan/small-environment.js';
-import { LAYERS } from '../../../../catalogue/aws-plan/subnet-layers.js';
 import { homeOf, type Plan } from '../../../../catalogue/aws-resources/plan.js';
 import { kebab, slug } from '../../../../catalogue/plan-parts/names.js';
 import { externalSection } from '../../programs/application/external-services.js';
@@ -13,7 +12,6 @@ import { hasFirstStep } from '../aws-parts/connections/outputs.js';
 import { connectionsSection } from '../aws-parts/connections/readme.js';
 import { takeOverSection } from '../aws-parts/take-over/readme.js';
 import { FIRST_STEP } from './resources/offers.js';
-import { sortCalls } from './root/files.js';
 import type { Root } from './root/root.js';
 import { needsProvider } from './root/test-file.js';
 import { ALLOW_DESTROY } from './state/protection.js';
@@ -153,22 +151,9 @@ Systems with separate states that need each other start in three steps:
 3. Apply each system completely, a service before its callers.`;
 }
 
-const COMMON = ['tags', 'cpu_architecture', 'apply_immediately', 'log_retention_days'];
-const OF_REGION = ['vpc_id', 'outbound_addresses', 'security_group_ids', 'cluster_name', ...LAYERS.map((layer) => `${layer}_subnet_ids`)];
-const OF_COMPONENT = ['release_parameter', 'env', 'secrets', 'task_role', 'addresses'];
-
-function sortOptions(root: Root, names: readonly string[]): string[] {
-  const ofParts = [
-    ...root.plan.regions.flatMap((region) => OF_REGION.map((name) => root.label(region, name))),
-    ...sortCalls(root).flatMap(({ id }) => OF_COMPONENT.map((name) => `${id}_${name}`)),
-  ];
-  const order = [...COMMON, ...names.filter((name) => !COMMON.includes(name) && !ofParts.includes(name)), ...ofParts];
-  return [...new Set(order)].filter((name) => names.includes(name));
-}
-
 function modulesSection(root: Root, hiddenInputs: readonly string[]): string {
   const options = Object.entries({ variables: hiddenInputs, outputs: root.hiddenOutputs }).flatMap(([kind, hidden]) => {
-    const names = sortOptions(root, hidden).map((name) => `\`${name}\``);
+    const names = hidden.map((name) => `\`${name}\``);
     return names.length === 0
       ? []
       : `\n- These ${kind} exist only when \`terraform.expose\` in \`.archrc.json\` lists them: ${names.join(', ')}.`;

@@ -26,8 +26,8 @@ const rootOf = ({ files }: Pick<Exported, 'files'>): string =>
 const modulesOf = ({ files }: Exported): string[] => files.flatMap(({ path }) => /^modules\/(\w+)\/main/.exec(path)?.[1] ?? []);
 const first = await exported(FIRST);
 
-test('the root of the first example has only calls, in at most 385 lines with the inputs of an account', () => {
-  expect(rootOf(first).trimEnd().split('\n').length).toBeLessThanOrEqual(385);
+test('the root of the first example has only calls, in at most 400 lines with the check of unexposed variables', () => {
+  expect(rootOf(first).trimEnd().split('\n').length).toBeLessThanOrEqual(400);
   expect(rootOf(first)).not.toMatch(/^(?:resource|data) /m);
 });
 

@@ -4,6 +4,9 @@ import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js'
 import type { Root } from '../root/root.js';
 import { call, template, type Expression } from '../syntax/hcl.js';
 
+/** Length limit of the names of backup plans and vaults. */
+export const VAULT_LENGTH = 50;
+
 /** The ARN that callers of a function use: that of the function, or of its alias with provisioned concurrency. */
 export function functionArn(root: Root, { origin, provisioned }: FunctionPlan): Expression {
   return root.module(origin.key, provisioned > 0 ? 'alias.arn' : 'arn');

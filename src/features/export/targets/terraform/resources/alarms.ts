@@ -10,12 +10,11 @@ import {
 } from '../../../../../catalogue/aws-resources/plan.js';
 import { isMailed } from '../../../readme/last-steps.js';
 import { inputsOf } from '../library.js';
-import { keyOfCall } from '../references/managed.js';
-import { thresholdOf } from '../roles/alarm-inputs.js';
-import { VAULT_LENGTH } from '../roles/backup.js';
+import { keyOfCall, VAULT_LENGTH } from '../references/managed.js';
 import type { Place, Root } from '../root/root.js';
 import { binary, call, choice, nested, object, ref, template, type Body, type Expression, type Item } from '../syntax/hcl.js';
 import { encryptedOnly, policy } from '../syntax/policy.js';
+import { thresholdOf } from '../variables/small.js';
 import { addBudget, budgetIn } from './budget.js';
 import { addAlarmKey, isFromAccount } from './edge-keys.js';
 

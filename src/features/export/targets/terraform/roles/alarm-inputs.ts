@@ -1,11 +1,10 @@
 // The input `alarms`: the differences between the alarms of the plan and the defaults of a module.
-import { smallThreshold } from '../../../../../catalogue/aws-plan/small-environment.js';
-import type { AlarmPlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
+import type { AlarmPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { ALARM_BASE, defaultAlarmsOf, type AlarmFields } from '../library.js';
 import type { Call } from '../root/call.js';
 import { mapOf, record, textOf, type Fields } from '../syntax/blocks.js';
 import type { Expression, Given } from '../syntax/hcl.js';
-import { sized } from '../variables/small.js';
+import { thresholdOf } from '../variables/small.js';
 
 const OPERATORS: Readonly<Record<AlarmPlan['comparison'], string>> = {
   GreaterThanThreshold: '>',
@@ -13,10 +12,6 @@ const OPERATORS: Readonly<Record<AlarmPlan['comparison'], string>> = {
   LessThanThreshold: '<',
   LessThanOrEqualToThreshold: '<=',
 };
-
-export function thresholdOf(region: RegionPlan, alarm: AlarmPlan): Given {
-  return sized(smallThreshold(region, alarm), alarm.threshold);
-}
 
 /** `subjectOf` names the entry of `subjects` for the part that an alarm watches. Queries are resources of the root. */
 export function alarmsInput(

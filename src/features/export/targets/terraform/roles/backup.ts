@@ -3,13 +3,11 @@ import type { BackupPlan, ManagedPlan } from '../../../../../catalogue/aws-resou
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { isSharded } from '../../../programs/application/aws-values.js';
 import { shardsOf } from '../references/databases.js';
+import { VAULT_LENGTH } from '../references/managed.js';
 import { Call } from '../root/call.js';
 import type { Root } from '../root/root.js';
 import { mapOf } from '../syntax/blocks.js';
 import { access, call, forEach, list, ref, type Expression } from '../syntax/hcl.js';
-
-/** Length limit of the names of backup plans and vaults. */
-export const VAULT_LENGTH = 50;
 
 /** The resource types of AWS Backup. */
 const TYPES: Partial<Record<ManagedPlan['is'], string>> = {

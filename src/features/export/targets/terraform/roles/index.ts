@@ -7,7 +7,6 @@ import { addPeering } from '../resources/peering.js';
 import { addSecurityGroups } from '../resources/security-groups.js';
 import { Root, type Changes } from '../root/root.js';
 import type { Folder } from '../state/folder.js';
-import { GAP, movedBlock } from '../syntax/blocks.js';
 import { callAccessLogs } from './access-logs.js';
 import { callAnalytics } from './analytics.js';
 import { callBackup } from './backup.js';
@@ -56,7 +55,6 @@ export function buildRoot(plan: Plan, folder: Folder, changes: Changes): Root {
     addOffers(root, region);
   }
   for (const peering of plan.peerings) addPeering(root, peering);
-  for (const region of plan.regions) addInstanceMoves(root, region);
   for (const domain of plan.domains) callDomain(root, domain);
   return root;
 }
@@ -87,17 +85,3 @@ const MANAGED: { readonly [Type in ManagedPlan['is']]: Role<Extract<ManagedPlan,
   users: callUserPool,
   volume: callVolume,
 };
-
-/**
- * Moves the resources of a renamed region to their first instance, for a state from before they had a `count`. Terraform does that by itself only for
- * resources that no `moved` block names.
- */
-function addInstanceMoves(root: Root, region: RegionPlan): void {
-  const labels = root.plan.kept.components.find(({ key }) => key === region.key)?.labels ?? [];
-  if (labels.length < 2) return;
-  for (const { type, label, component, hasCount } of root.declared) {
-    const address = root.current(`${type}.${label}`);
-    if (hasCount && component === region.key && label.startsWith(region.key))
-      root.add('security.tf', movedBlock(address, `${address}[0]`), GAP);
-  }
-}

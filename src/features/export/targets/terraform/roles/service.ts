@@ -76,7 +76,7 @@ function callService(root: Root, region: RegionPlan, plan: ServicePlan): void {
     stop_seconds: plan.stopTimeout,
     writable: program.writable,
     writable_root: program.hasWritableRoot,
-    restart_on_rotation: secrets.length === 0 || plan.scheduled || readsGeneratedPassword(root, region, plan),
+    restart_on_rotation: secrets.length === 0 || plan.scheduled === true || readsGeneratedPassword(root, region, plan),
     ...(!plan.scheduled && runningInputs(root, region, plan)),
     autoscaling: scalingInput(root, region, plan),
     secret_key_arns: secrets.every(isOwnSecret) ? undefined : connectedKeys(root, region, plan, 'secrets'),

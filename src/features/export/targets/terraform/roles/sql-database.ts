@@ -12,9 +12,9 @@ import { Call, ROLE_LENGTH } from '../root/call.js';
 import type { Root } from '../root/root.js';
 import { mapOf, record, type Fields } from '../syntax/blocks.js';
 import { access, call, forEach, ref, template, type Expression } from '../syntax/hcl.js';
-import { sized, unlessSmall } from '../variables/small.js';
+import { sized, thresholdOf, unlessSmall } from '../variables/small.js';
 import { takesOver } from '../variables/take-over.js';
-import { alarmsInput, thresholdOf, usedAlarms } from './alarm-inputs.js';
+import { alarmsInput, usedAlarms } from './alarm-inputs.js';
 
 /** Length limit of database names, with room for the numbers of a shard and a replica. */
 const NAME_LENGTH = 50;

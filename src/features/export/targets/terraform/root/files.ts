@@ -60,7 +60,7 @@ export function backendFile(plan: Plan): Item[] {
   ];
 }
 
-/** The calls of each region, in the order of their roles. */
+/** The calls of each region, in the order of their roles. The firewall of a CDN comes before that of a load balancer, as in a request. */
 export function sortCalls({ calls, plan }: Root): Call[] {
   const regionOf = ({ region }: Call): number => plan.regions.indexOf(region);
   const roleOf = ({ role }: Call): number => TERRAFORM_ROLES.indexOf(role);

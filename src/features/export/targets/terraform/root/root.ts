@@ -25,7 +25,6 @@ export interface Declared {
   readonly type: string;
   readonly label: string;
   readonly component: string | null;
-  readonly hasCount: boolean;
 }
 
 /** A store with `prevent_destroy`, or a key. It stays in the account when it leaves the design. */
@@ -153,7 +152,7 @@ export class Root extends Names {
   }
 
   declare({ file, region, origin }: Place, blockType: Declared['blockType'], type: string, label: string, body: Body): void {
-    const declared = { blockType, type, label, component: origin?.key ?? null, hasCount: hasArgument(body, 'count') };
+    const declared = { blockType, type, label, component: origin?.key ?? null };
     const address = addressOf(declared);
     if (this.known.has(address)) throw new Error(`${address} is declared twice`);
     this.known.add(address);

@@ -1,20 +1,7 @@
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { hash } from '../../../../../catalogue/plan-parts/names.js';
 import type { PreviousExport } from '../../../../../catalogue/plan-parts/previous-export.js';
-import { TERRAFORM_ROLES, type TerraformRole, type TerraformSettings } from '../../../../../model/terraform-settings.js';
+import type { TerraformRole, TerraformSettings } from '../../../../../model/terraform-settings.js';
 import { ExportRefused } from '../../../folder/export-lock.js';
-
-/** The inputs for an existing account, which every root declares. */
-const ACCOUNT_INPUTS = [
-  'account_id',
-  'assume_role_arn',
-  'name_prefix',
-  'permissions_boundary',
-  'vpc',
-  'vpc_cidr',
-  'ecs_cluster',
-  'kms_key',
-];
 
 /** The settings of an export, joined with those that its folder remembers in `PreviousExport.calls`. */
 export class Folder {
@@ -32,12 +19,17 @@ export class Folder {
   ) {
     const chosen = [...this.entries('expose').flat(), ...(settings.expose ?? []), ...(last.system === undefined ? [] : ['*'])];
     this.modules = settings.modules ?? {};
-    this.exposed = new Set(chosen.includes('*') ? chosen : [...chosen, ...ACCOUNT_INPUTS]);
+    this.exposed = new Set(chosen);
     this.keptGroups = new Set([...this.entries('group').map((words) => words.join(' ')), ...releasedGroups]);
   }
 
   exposes(name: string): boolean {
     return this.exposed.has('*') || this.exposed.has(name);
+  }
+
+  /** True if the owner's files may declare the variables that are not exposed, so that the export must not. */
+  get leavesUndeclared(): boolean {
+    return this.entries('undeclared').length > 0;
   }
 
   /** True for a role with a module of the user. */
@@ -50,15 +42,14 @@ export class Folder {
   }
 
   /** The words of the entries of one kind in the last export. */
-  entries(kind: 'expose' | 'store' | 'group' | 'labels' | 'variants' | 'moved' | 'guarded' | 'retired'): string[][] {
+  entries(kind: 'expose' | 'undeclared' | 'store' | 'group' | 'labels' | 'variants' | 'moved' | 'guarded' | 'retired'): string[][] {
     return (this.last.calls ?? []).flatMap((entry) => (entry.startsWith(`${kind} `) ? [entry.split(' ').slice(1)] : []));
   }
 
   /** The entries for the next export. */
   get kept(): string[] {
     return [
-      `roles ${TERRAFORM_ROLES.join(' ')}`,
-      `sources ${hash(JSON.stringify(this.modules))}`,
+      ...this.entries('undeclared').map((words) => `undeclared ${words.join(' ')}`),
       ...[...this.exposed].map((name) => `expose ${name}`),
       ...[...this.keptGroups].map((group) => `group ${group}`),
     ];

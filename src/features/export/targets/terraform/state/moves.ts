@@ -61,9 +61,7 @@ function followCalls(calls: readonly Call[], folder: Folder): { own: Move[]; kep
   const owners = new Map<string, Call>();
   for (const each of calls) {
     const { id, address, variant } = each;
-    // An empty folder can meet the state of a short root whose network had no `count`.
-    const uncounted = each.role === 'network' && !folder.exposes('*') ? [withoutIndex(address)] : [];
-    const places = [...(labels.get(id) ?? uncounted).filter((place) => !addresses.has(place) && !owners.has(place)), address];
+    const places = [...(labels.get(id) ?? []).filter((place) => !addresses.has(place) && !owners.has(place)), address];
     for (const place of places) owners.set(place, each);
     own.push(...stepsOf(places));
     kept.push(`labels ${id} ${places.join(' ')}`);

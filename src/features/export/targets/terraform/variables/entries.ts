@@ -7,7 +7,7 @@ import type { BalancerPlan, DomainPlan, RegionPlan } from '../../../../../catalo
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import { authenticationInputsOf, type AuthenticationSetting } from '../../aws-parts/authentication-inputs.js';
 import { binary, call, ref, type Expression } from '../syntax/hcl.js';
-import { matches, retiredInput, type Input, type Validation } from './input.js';
+import { matches, type Input, type Validation } from './input.js';
 
 const DOMAIN = '^([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)+[a-z]([a-z0-9-]*[a-z0-9])?$';
 
@@ -45,7 +45,6 @@ export function domainInputs({ origin, name }: DomainPlan): Input[] {
 export function originInputs({ balancers, managed, code }: RegionPlan): Input[] {
   const certificates = balancers.flatMap(({ origin, certificate }): Input | [] => {
     const name = `${origin.key}_certificate_arn`;
-    if (certificate?.from === 'domains' && certificate.subdomain !== undefined) return retiredInput(name);
     if (certificate?.from !== 'given') return [];
     return {
       name,
@@ -62,7 +61,6 @@ export function originInputs({ balancers, managed, code }: RegionPlan): Input[] 
 function originNameInputs({ origin, origins }: CdnPlan): Input[] {
   return origins.flatMap((each): Input | [] => {
     const name = `${each.key}_name`;
-    if (each.name?.from === 'domain' && each.name.subdomain !== undefined) return retiredInput(name);
     if (each.name?.from !== 'given') return [];
     return {
       name,

@@ -1,10 +1,10 @@
 import { BASELINE } from '../../../../../catalogue/aws-plan/security-defaults.js';
 import { canBeSmall, SMALL } from '../../../../../catalogue/aws-plan/small-environment.js';
+import { hasToken } from '../../../../../catalogue/aws-resources/elasticache.js';
 import { isCluster } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { Plan } from '../../../../../catalogue/aws-resources/plan.js';
 import { ENVIRONMENT_LENGTH } from '../../../../../catalogue/plan-parts/names.js';
 import { isFunction, programsOf } from '../../../programs/application/aws-endpoints.js';
-import { hasToken } from '../../../programs/application/aws-values.js';
 import { isMailed } from '../../../readme/last-steps.js';
 import type { Root } from '../root/root.js';
 import { binary, call, list, object, ref } from '../syntax/hcl.js';

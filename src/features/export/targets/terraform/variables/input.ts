@@ -90,10 +90,3 @@ export function optionalText(name: string, description: string, pattern: string,
     validations: unlessNull(name, [{ condition: matches(pattern, ref(`var.${name}`)), message }]),
   };
 }
-
-export const RETIRED = 'Ignored: the export now creates what this variable named in version 0.2.';
-
-/** Terraform rejects a `-var` that is not declared. */
-export function retiredInput(name: string): Input {
-  return { name, description: RETIRED, type: 'string', default: null, isOptional: true };
-}

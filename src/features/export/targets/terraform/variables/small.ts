@@ -1,5 +1,5 @@
-import { taskCount } from '../../../../../catalogue/aws-plan/small-environment.js';
-import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
+import { smallThreshold, taskCount } from '../../../../../catalogue/aws-plan/small-environment.js';
+import type { AlarmPlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { call, choice, list, not, ref, type Expression, type Given } from '../syntax/hcl.js';
 import { takesOver } from './take-over.js';
 
@@ -28,4 +28,8 @@ export function unlessSmall(isEnabled: boolean): Given {
 /** The numbers of the read replicas. A small environment has none. */
 export function replicaNumbers(count: number): Expression {
   return choice(IS_SMALL, list([]), list(Array.from({ length: count }, (_, index) => String(index + 1))));
+}
+
+export function thresholdOf(region: RegionPlan, alarm: AlarmPlan): Given {
+  return sized(smallThreshold(region, alarm), alarm.threshold);
 }
