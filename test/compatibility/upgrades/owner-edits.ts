@@ -58,7 +58,7 @@ export async function openOwnedFolder(record: string, name: FolderName) {
   return { files, edits, architecture };
 }
 
-const CONFLICT = /^<{7} your edit\n[^]*?^={7}\n([^]*?)^>{7} new export\n/gm;
+const CONFLICT = /^<{7} your edit\n[\s\S]*?^={7}\n([\s\S]*?)^>{7} new export\n/gm;
 
 /** Exports with conflict markers. The owner takes the new export in each conflict, and makes its edits again in their new places. */
 export async function upgradeAsOwner(files: Map<string, string>, architecture: Architecture, name: FolderName) {

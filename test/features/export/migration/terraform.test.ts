@@ -74,7 +74,7 @@ test('An edit of a moving resource is a conflict of only that block, and an own 
 
 test.each([
   ['a comment in it', (text: string) => text.replace(/resource "aws_s3_bucket_logging".*\n/, '$&  # checkov:skip=CKV_AWS_18\n')],
-  ['its deletion', (text: string) => text.replace(/^resource "aws_s3_bucket_logging"[^]*?^\}\n/m, '')],
+  ['its deletion', (text: string) => text.replace(/^resource "aws_s3_bucket_logging"[\s\S]*?^\}\n/m, '')],
 ])('A moving resource with %s is a conflict', async (_, edit) => {
   const folder = await storedFolder('0.6', 'flat');
   folder.files.set('storage.tf', edit(folder.old.get('storage.tf')!));
@@ -101,7 +101,7 @@ describe('A folder with calls', () => {
 
   test('declares no optional variable that its owner can have declared, and says so', async () => {
     const folder = await storedFolder('0.6', 'modules');
-    expect(warningsOf(await folder.exportAgain())).toMatch(/now declares `account_id`[^]*ignores values for `tags`/);
+    expect(warningsOf(await folder.exportAgain())).toMatch(/now declares `account_id`[\s\S]*ignores values for `tags`/);
     await folder.exportAgain();
     expect(movesIn(folder.files)).toEqual([]);
     expect(folder.root()).not.toContain('variable "tags"');

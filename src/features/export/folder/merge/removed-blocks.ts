@@ -3,7 +3,7 @@ import { unaligned } from './alignment.js';
 import { merge, type Merge, type Overlap } from './merge.js';
 
 /** A block with the empty line and the comments above it. The groups are its heading and the start of that, without the name. */
-const BLOCK = /(?:^\n)?(?:^#.*\n)*^(((?:resource|data|ephemeral) "\w+"|module) "[\w-]+") \{\n[^]*?^\}\n/gm;
+const BLOCK = /(?:^\n)?(?:^#.*\n)*^(((?:resource|data|ephemeral) "\w+"|module) "[\w-]+") \{\n[\s\S]*?^\}\n/gm;
 
 const DELETED = '# You have deleted this block.\n';
 
@@ -42,7 +42,7 @@ function findRemoved(base: string, exported: string): Map<string, string> {
 }
 
 function readBlocks(text: string): Map<string, RegExpExecArray> {
-  return new Map(text.matchAll(BLOCK).map((match) => [match[1] ?? '', match]));
+  return new Map([...text.matchAll(BLOCK)].map((match) => [match[1] ?? '', match]));
 }
 
 function listEditedBlocks(removed: ReadonlyMap<string, string>, edited: string): Overlap[] {
