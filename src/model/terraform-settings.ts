@@ -47,8 +47,6 @@ export interface ModuleSource {
 
 /** The entry `terraform` of a configuration file. */
 export interface TerraformSettings {
-  /** Without it, a new folder gets modules that accept the state and the variables of version 0.2, and an earlier one keeps its layout. */
-  readonly layout?: 'modules' | 'flat' | undefined;
   readonly modules?: Readonly<Partial<Record<TerraformRole, ModuleSource>>>;
   /** The optional variables and outputs of the root, or `*` for all. */
   readonly expose?: readonly string[];

@@ -359,9 +359,8 @@ export interface ExportParams extends DocumentParams {
   /** Names the request in `PROGRESS`. */
   readonly run?: string;
 }
-/** `hasLayout` is set when the settings name the layout of Terraform. */
 export type ExportResult =
-  | ({ readonly ok: true; readonly systems?: readonly string[]; readonly hasLayout?: true } & Exported)
+  | ({ readonly ok: true; readonly systems?: readonly string[] } & Exported)
   | { readonly ok: false; readonly error: string };
 
 /** The text of a standard library file, for read-only documents of the scheme `arch-library`. */

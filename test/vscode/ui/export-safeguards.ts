@@ -1,5 +1,5 @@
 // The export of the packaged extension loses no edit and no store. Each test continues with the folder of the one before.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
@@ -15,12 +15,11 @@ beforeAll(async () => {
 test('an export writes a separate folder next to the architecture, with its two replicas', async () => {
   await code.open('first.arch');
   await code.command('Spandrel: Export to Terraform…');
-  await code.entry('infra/terraform').filter({ hasText: 'a separate folder for a new deployment' }).click();
+  await code.entry('infra/terraform').filter({ hasText: 'a separate folder for this export' }).click();
   await code.page.locator('.tab', { hasText: 'README.md' }).waitFor();
   await code.pageWith('.markdown-body h1');
   await code.page.locator('.notification-toast', { hasText: 'written to infra/terraform' }).waitFor();
   expect(readFileSync(path.join(code.folder, 'infra', 'terraform', 'main.tf'), 'utf8')).toContain('? 1 : 2\n');
-  expect(readdirSync(path.join(code.folder, 'infra', 'terraform'))).not.toContain('moved_from_0.2.tf');
 });
 
 test('a second export offers the last folder, and merges an edit during its confirmation', async () => {

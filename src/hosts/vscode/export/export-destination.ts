@@ -12,17 +12,10 @@ export interface Destination {
   /** The name of its usual folder in `infra`: the target, and the environment if there is one. */
   readonly name: string;
   readonly title: string;
-  /** True for Terraform, unless the settings name a layout. */
-  readonly needsLayout: boolean;
 }
 
-export interface ChosenFolder {
+interface Offer {
   readonly folder: vscode.Uri;
-  /** Set if the offer said so. */
-  readonly isForNewDeployment?: boolean;
-}
-
-interface Offer extends ChosenFolder {
   readonly description: string;
 }
 
@@ -37,7 +30,7 @@ export function rememberFolder(destination: Destination, folder: vscode.Uri): vo
 }
 
 /** Asks for the target folder. The default is that of the last export, or else a separate folder, never the one with the architecture files. */
-export async function pickFolder(destination: Destination): Promise<ChosenFolder | undefined> {
+export async function pickFolder(destination: Destination): Promise<vscode.Uri | undefined> {
   const { design, title } = destination;
   const home = vscode.workspace.getWorkspaceFolder(design) ?? vscode.workspace.workspaceFolders?.[0];
   const offers = await offersFor(destination, design.scheme === 'untitled' ? home?.uri : vscode.Uri.joinPath(design, '..'));
@@ -50,13 +43,13 @@ export async function pickFolder(destination: Destination): Promise<ChosenFolder
       { title, placeHolder: 'Select the target folder' },
     );
     if (!chosen) return undefined;
-    if (chosen.folder) return chosen;
+    if (chosen.folder) return chosen.folder;
   }
   return browse(home?.uri, destination);
 }
 
 /** Asks for any folder that does not belong to another design. */
-export async function browse(start: vscode.Uri | undefined, destination: Destination): Promise<ChosenFolder | undefined> {
+export async function browse(start: vscode.Uri | undefined, destination: Destination): Promise<vscode.Uri | undefined> {
   const picked = await vscode.window.showOpenDialog({
     canSelectFiles: false,
     canSelectFolders: true,
@@ -66,7 +59,7 @@ export async function browse(start: vscode.Uri | undefined, destination: Destina
   });
   const folder = picked?.[0];
   const owner = folder && (await ownerAt(folder, destination));
-  if (owner?.is !== 'other') return folder && { folder };
+  if (owner?.is !== 'other') return folder;
   const detail = `The export of ${fileName(destination.design)} would replace its files. Nothing was written.`;
   const answer = await showWarning(`This folder belongs to ${owner.name}.`, { modal: true, detail }, 'Choose Another Folder');
   return answer && pickFolder(destination);
@@ -89,15 +82,7 @@ async function offersFor(destination: Destination, base: vscode.Uri | undefined)
     if (owner?.is === 'missing') orphans.push({ folder, description: `if this design was ${owner.name}` });
     if (!owner) free ??= folder;
   }
-  // A folder with other files can have a backend or a state.
-  const isForNewDeployment = destination.needsLayout && (await isEmpty(free));
-  const description = `a separate folder for ${isForNewDeployment ? 'a new deployment' : 'this export'}`;
-  return [{ folder: free, description, isForNewDeployment }, ...orphans];
-}
-
-async function isEmpty(folder: vscode.Uri): Promise<boolean> {
-  const entries = await vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
-  return entries.length === 0;
+  return [{ folder: free, description: 'a separate folder for this export' }, ...orphans];
 }
 
 async function ownerAt(folder: vscode.Uri, { design }: Destination): Promise<Owner | null> {

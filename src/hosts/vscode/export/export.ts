@@ -10,10 +10,9 @@ import { fileName } from '../documents/documents.js';
 import { configuredChoices } from './export-choices.js';
 import { HOW_TO_RESOLVE, openConflicts } from './export-conflicts.js';
 import { adoptionQuestion } from './export-adoption.js';
-import { browse, pickFolder, rememberFolder, type ChosenFolder, type Destination } from './export-destination.js';
+import { browse, pickFolder, rememberFolder, type Destination } from './export-destination.js';
 import { designFile, exportFolder } from './export-folder.js';
 import { judgeExport, warnAboutDeployment } from './export-judgement.js';
-import { chooseLayout } from './export-layout.js';
 import { askAboutFiles, askAboutKeptSettings, askAboutRefusal } from './export-questions.js';
 import { platform } from '../platform.js';
 import type { Proposals } from '../documents/proposals.js';
@@ -101,13 +100,8 @@ export async function exportArchitecture(
   if (!part) return undefined;
   const { system } = part;
   const name = [target, system, first.environment].filter((each) => each !== undefined).join('-');
-  const destination: Destination = {
-    design: document.uri,
-    name,
-    title: TITLES[target],
-    needsLayout: target === 'terraform' && !first.hasLayout,
-  };
-  const chosen = parsedArgument.success ? parsedArgument.output : await pickFolder(destination);
+  const destination: Destination = { design: document.uri, name, title: TITLES[target] };
+  const chosen = parsedArgument.success ? parsedArgument.output.folder : await pickFolder(destination);
   if (!chosen) return undefined;
   const adoption = adoptionQuestion();
   const run: Run = async (into, { decisions, isDraft, ...options }) => {
@@ -140,7 +134,7 @@ export async function exportArchitecture(
   };
   try {
     if (parsedArgument.success) return await exportSilently(run, parsedArgument.output);
-    const outcome = await exportToChosen(run, chosen, destination, { server, proposals });
+    const outcome = await exportWithQuestions(run, chosen, destination, { server, proposals }, {});
     if (outcome && outcome.written.length > 0) rememberFolder(destination, outcome.folder);
     return outcome;
   } catch (error) {
@@ -167,16 +161,6 @@ async function exportSilently(run: Run, argument: v.InferOutput<typeof Argument>
   if (reasons.length > 0) void showWarning(`Nothing was exported. ${reasons.join(' ').replaceAll('`', '')}`);
   if (result.isWritten) await showReadme(folder);
   return outcomeOf(folder, result);
-}
-
-async function exportToChosen(
-  run: Run,
-  chosen: ChosenFolder,
-  destination: Destination,
-  services: Pick<ExportServices, 'server' | 'proposals'>,
-): Promise<ExportOutcome | undefined> {
-  const decisions = await chooseLayout(chosen, destination);
-  return decisions && exportWithQuestions(run, chosen.folder, destination, services, decisions);
 }
 
 async function exportWithQuestions(
@@ -213,7 +197,7 @@ async function exportWithQuestions(
   if (answer === undefined || answer === 'resolve') return outcomeOf(folder, preview);
   if (answer === 'another folder') {
     const other = await browse(folder, destination);
-    return other && exportToChosen(run, other, destination, services);
+    return other && again(other, {});
   }
   // The design and the files can change while a question is open. The answers do not cover new refusals and conflicts.
   const before = activeText();
