@@ -32,17 +32,17 @@ export function migrateLayout(old: OldFolder, kept: PreviousExport, { design, de
   // A flat root had every variable. The owner of a short one can have declared a variable that it left out.
   const isShort = !isFlat && !calls.includes('expose *') && !decisions.terraform?.expose?.includes('*');
   const variables = [...(isFlat ? ['expose *'] : []), ...(isShort ? ['undeclared *'] : [])];
-  const stepFor = (message: string): MigrationStep => ({ component: design.name, message });
+  const steps = [...(adoption.calls.length > 0 ? [MOVED] : []), ...(isShort ? [UNDECLARED] : [])];
   return {
     kept: {
       ...kept,
       calls: [...calls.filter((entry) => !/^(?:roles|sources) /.test(entry)), ...variables, ...adoption.calls],
       retained: adoption.retained,
     },
-    review: (built) =>
-      [...(adoption.calls.length > 0 ? [MOVED] : []), ...describeNewInputs(root.variables, built), ...(isShort ? [UNDECLARED] : [])].map(
-        stepFor,
-      ),
+    review: (built): MigrationStep[] => [
+      ...describeNewInputs(root.variables, built).map((message) => ({ component: design.name, message, harm: 'data' }) as const),
+      ...steps.map((message) => ({ component: design.name, message })),
+    ],
   };
 }
 
