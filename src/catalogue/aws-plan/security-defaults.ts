@@ -10,8 +10,6 @@ export const BASELINE = {
   logDays: 365,
   /** Waiting period in days before a KMS key or secret is deleted. */
   recoveryDays: 30,
-  /** TLS 1.2 and 1.3 for load balancers (CKV2_AWS_74). */
-  tlsPolicy: 'ELBSecurityPolicy-TLS13-1-2-Res-2021-06',
   /** Interval of RDS Enhanced Monitoring in seconds (CKV_AWS_118). */
   monitoringInterval: 60,
   /** Retention of Performance Insights in days, in the free tier. */
@@ -28,28 +26,12 @@ export const BASELINE = {
   unloggedHeaders: ['authorization', 'cookie'],
   /** The requests in WAF logs: those that a rule blocked or counted (docs.aws.amazon.com/waf/latest/APIReference/API_ActionCondition.html). */
   loggedActions: ['BLOCK', 'COUNT', 'EXCLUDED_AS_COUNT'],
-  /** TLS 1.2 or later for CloudFront distributions with their own domain (CKV_AWS_174). */
-  edgeTlsPolicy: 'TLSv1.2_2021',
   /** The default root object of CloudFront distributions that serve files. */
   rootObject: 'index.html',
   /** The maximum TTL of CloudFront in seconds: one year, its default. */
   longestTtl: 31_536_000,
   /** Status codes of an origin after which CloudFront uses the failover origin. */
   failoverCodes: [500, 502, 503, 504],
-  /**
-   * The managed origin request policy AllViewerExceptHostHeader
-   * (docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/using-managed-origin-request-policies.html).
-   */
-  viewerRequest: 'b689b0a8-53d0-40ab-baf2-68738e2966ac',
-  /** The managed origin request policy AllViewer. */
-  viewerRequestWithHost: '216adef6-5c7f-47e4-b989-5492eafa07d3',
-  /** The managed cache policy CachingDisabled. */
-  cachingDisabled: '4135ea2d-6df8-44a3-9df3-4b5a84be39ad',
-  /**
-   * The managed response headers policy SecurityHeadersPolicy
-   * (docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/using-managed-response-headers-policies.html; CKV2_AWS_32).
-   */
-  securityHeaders: '67f7725c-6f97-4210-82d7-5512b31e9d03',
   /** TLS 1.2 or later with forward secrecy for OpenSearch. */
   searchTlsPolicy: 'Policy-Min-TLS-1-2-PFS-2023-10',
   /** The logs of OpenSearch: application, slow queries and audit (AwsSolutions-OS9, CKV_AWS_317). Audit needs fine-grained access control. */

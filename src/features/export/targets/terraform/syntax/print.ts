@@ -65,7 +65,7 @@ function aligned(run: readonly { name: string; value: string }[], sign: string):
 }
 
 /** A comment is always one line, whatever characters its text has. */
-export function printComment(text: string, pad: string): string[] {
+function printComment(text: string, pad: string): string[] {
   const plain = text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').trim();
   return [plain === '' ? `${pad}#` : `${pad}# ${plain}`];
 }
