@@ -82,7 +82,7 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
     ...choices,
   };
   const migration = migrate?.(stored, { design: architecture, target, decisions });
-  const previous = migration?.folder.manifest ?? stored;
+  const previous = migration?.manifest ?? stored;
   const decided = { ...request, previous, decisions, standInFiles: choices?.standIns ? request.standInFiles : undefined };
   const output = exporter(architecture, decided);
   const {
@@ -113,12 +113,13 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
     decisions,
     steps,
   });
-  const exported = migration ? { ...withMigrationSteps(reviewed, steps, decisions), migrated: migration.folder } : reviewed;
+  const exported = withMigrationSteps(reviewed, steps, decisions);
+  const listed = migration ? listPassingNotes(exported, noted) : (keptIn(previous).steps ?? []);
   return {
     target,
     protections,
     noted,
-    exported: withSteps(exported, [...(keptIn(previous).steps ?? []), ...(migration ? listPassingNotes(exported, noted) : [])]),
+    exported: { ...withSteps(exported, listed), ...(migration && { migrated: migration.finish(listed) }) },
     plan,
     deployment,
     outputOf: (other) => JSON.stringify(exporter(other, decided)),

@@ -30,7 +30,10 @@ const PARTS: Readonly<Record<ExportTarget, readonly MigratePart[]>> = {
 const PREFIX = /(?<=^|\/)spandrel_/;
 
 interface Migration {
-  readonly folder: MigratedFolder;
+  /** The manifest from which the export is made. */
+  readonly manifest: string;
+  /** The folder with the notes of that export, which then outlast an interruption. */
+  readonly finish: (steps: readonly string[]) => MigratedFolder;
   /** Lists the settings that the export from the migrated manifest drops. */
   readonly review: (built: TargetExport) => MigrationStep[];
 }
@@ -50,7 +53,8 @@ export function migrateFolder(text: string | null, request: MigrationRequest): M
     ({ kept } = part);
   }
   return {
-    folder: { manifest: manifestText({ ...last, kept }, next), renames },
+    manifest: manifestText({ ...last, kept }, next),
+    finish: (steps) => ({ manifest: manifestText({ ...last, kept: { ...kept, steps } }, next), renames }),
     review: (built) => {
       // Without files, nothing shows which settings the folder would drop.
       if (built.files.length === 0)

@@ -1,9 +1,11 @@
 // Each setting that an old folder kept on AWS, as its manifest lists it and as its release implies it.
 import { describe, expect, test } from 'vitest';
 import { withEditable } from '../../../../src/api/editable.js';
-import { exportArchitecture, type Exported } from '../../../../src/features/export/index.js';
+import { exportArchitecture, MANIFEST, type Exported } from '../../../../src/features/export/index.js';
+import { withTexts } from '../../../../src/features/export/folder/manifest.js';
+import { recordOf } from '../../../compatibility/upgrades/folders.js';
 import { design } from '../design.js';
-import { exportOver } from '../earlier-export.js';
+import { exportOver, listRefusals } from '../earlier-export.js';
 import { listDropped, listRefused, openOldFolder, type Old } from './old-folder.js';
 
 const USERS = 'users u { rate: 5/s }\n';
@@ -112,6 +114,17 @@ describe('A setting that the language can state', () => {
       );
     }
   });
+});
+
+test.each(['0.1', 'portal/0.1', '0.2'])('All edits for the folder of %s apply together, and leave no further one', async (release) => {
+  const record = recordOf(release);
+  const files = new Map(Object.entries(record.cdk!));
+  const exportText = async (text: string) => exportArchitecture(await design(text), 'cdk', withTexts(files.get(MANIFEST)!, files));
+  const refused = await exportText(record.design);
+  expect(refused.refusals.filter(({ edit }) => edit).length).toBeGreaterThan(2);
+  const stated = await exportText(await applyEdit(record.design, refused, ''));
+  expect([stated.losses, stated.refusals.filter(({ edit }) => edit)]).toEqual([[], []]);
+  expect(listRefusals(refused)).toEqual(expect.arrayContaining(listRefusals(stated)));
 });
 
 describe('A setting that a running system can need', () => {

@@ -51,7 +51,6 @@ class FailingFolder extends Map<string, string> {
 async function migrateInterrupted(old: ReadonlyMap<string, string>, exported = architecture): Promise<void> {
   const whole = new Map(old);
   await exportOver(whole, exported, 'cdk');
-  const code = (files: Map<string, string>) => new Map([...files].filter(([name]) => name !== MANIFEST && name !== 'README.md'));
   let interruptions = 0;
   for (let writes = 0; ; writes += writes < 2 ? 1 : 17, interruptions++) {
     const files = new FailingFolder();
@@ -60,8 +59,7 @@ async function migrateInterrupted(old: ReadonlyMap<string, string>, exported = a
     if (await exportOver(files, exported, 'cdk').catch(() => null)) break;
     files.writes = Infinity;
     expect(await exportOver(files, exported, 'cdk')).toMatchObject({ isWritten: true });
-    expect(code(files)).toEqual(code(whole));
-    expect(JSON.parse(files.get(MANIFEST)!).kept.stores).toEqual(JSON.parse(whole.get(MANIFEST)!).kept.stores);
+    expect(new Map(files)).toEqual(whole);
   }
   expect(interruptions).toBeGreaterThan(2);
 }

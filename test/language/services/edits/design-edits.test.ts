@@ -178,6 +178,14 @@ describe('setting a title in the diagram', () => {
   });
 });
 
+test('a fix makes all its changes in one edit', async () => {
+  const changes = [
+    { change: 'set', component: 'c', property: 'ttl', value: '1h' },
+    { change: 'add', after: 'd', text: 'cache e' },
+  ] as const;
+  expect(await textAfter('cache c\ncache d\n', { edit: 'fix', changes })).toBe('cache c { ttl: 1h }\ncache d\ncache e\n');
+});
+
 describe('setting a property in the diagram', () => {
   const set = (value: string): DesignEdit => ({ edit: 'set', component: 'c', property: 'ttl', value });
   test('changes, adds or removes it', async () => {
