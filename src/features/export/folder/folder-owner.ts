@@ -23,7 +23,7 @@ export async function ownerOf(manifest: string | null, { path = '', identify }: 
   const { source, design } = designIn(manifest);
   if (source === '') return null;
   // The path can be absent, and leads nowhere after the folder was moved.
-  const nearby = [path.slice(0, path.lastIndexOf('/') + 1), '', '../', '../../../'].map((folder) => folder + source);
+  const nearby = [path.slice(0, path.lastIndexOf('/') + 1), '', '../', '../../'].map((folder) => folder + source);
   for (const candidate of design === undefined ? nearby : [design, ...nearby]) {
     const is = await identify(candidate);
     if (is !== 'missing') return { is, name: nameOf(candidate) === nameOf(path) ? candidate : nameOf(candidate) };
