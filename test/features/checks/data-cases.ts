@@ -311,17 +311,12 @@ export const DATA_CASES: readonly Case[] = [
     'document_database d backup b { of: [d] }',
   ),
   quiet('sql/no-backup', 'with a `backup` component for a relational database', 'sql_database d', 'sql_database d backup b { of: [d] }'),
-  fixed(
-    'document/write-concern-1',
-    'write to a majority',
-    'document_database d { write_concern: 1 }',
-    'document_database d { write_concern: majority }',
-  ),
+  fixed('document/write-concern-1', 'write to a majority', 'document_database d { acks: 1 }', 'document_database d { acks: majority }'),
   fixed(
     'document/write-concern-too-high',
     'lower the write concern to a majority',
-    'document_database d { write_concern: 5 }',
-    'document_database d { write_concern: majority }',
+    'document_database d { acks: 5 }',
+    'document_database d { acks: majority }',
   ),
   fixed(
     'wide/reads-miss-writes',
@@ -335,7 +330,12 @@ export const DATA_CASES: readonly Case[] = [
     'wide_column_database w { replicas: 2 }',
     'wide_column_database w { replicas: 3 }',
   ),
-  fixed('wide/one-copy', 'store three replicas', 'wide_column_database w { N: 1 }', 'wide_column_database w { N: 3 }'),
+  fixed(
+    'wide/one-copy',
+    'store three replicas',
+    'wide_column_database w { replication_factor: 1 }',
+    'wide_column_database w { replication_factor: 3 }',
+  ),
   fixed(
     'wide/needs-every-copy',
     'require only a quorum',

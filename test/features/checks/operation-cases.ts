@@ -180,8 +180,8 @@ export const OPERATION_CASES: readonly Case[] = [
   fixed(
     'analytics/copies',
     'store three replicas',
-    'hadoop_cluster c { nodes: 5  replication: 1 }',
-    'hadoop_cluster c { nodes: 5  replication: 3 }',
+    'hadoop_cluster c { nodes: 5  replication_factor: 1 }',
+    'hadoop_cluster c { nodes: 5  replication_factor: 3 }',
   ),
 
   // Monitoring

@@ -127,8 +127,8 @@ export const QUEUE_CASES: readonly Case[] = [
   fixed(
     'queue/one-copy',
     'store three replicas on three brokers',
-    'message_queue q { replication: 1  replicas: 1 }',
-    'message_queue q { replication: 3  replicas: 3 }',
+    'message_queue q { replication_factor: 1  replicas: 1 }',
+    'message_queue q { replication_factor: 3  replicas: 3 }',
   ),
   fixed('queue/more-copies-than-brokers', 'add brokers', 'message_queue q { replicas: 2 }', 'message_queue q { replicas: 3 }'),
   fixed(

@@ -56,7 +56,7 @@ test.each(isCampaign ? [...SHAPES.keys()] : [2])(
     const p99 = value(solveArchitecture(await design(textOf(drawn))), 'flows.f.p99');
     const architecture = await design(`${textOf(drawn)}expect p99(f) < ${Math.round(1e6 * p99 * drawn.slack)}us`);
     const variables = variablesOf(architecture, solveArchitecture(architecture))
-      .filter(({ id }) => id !== 'db.replicas')
+      .filter(({ id }) => id !== 'db.replication_factor')
       .map((each) => ({ ...each, sizes: each.sizes.slice(0, each.written + 1 + (each.isPool ? ABOVE.replicas : ABOVE.other)) }));
     const space = spaceOf(architecture, variables, drawn.headroom, {});
     const { best } = finished(cheapestDesign(space));

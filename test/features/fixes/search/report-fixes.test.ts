@@ -65,7 +65,7 @@ test('a failing scenario with a frequency has one fix, with the time that it sav
 
 test('lost writes get a setting that loses none', async () => {
   const { lossFixes } = await reported(WEAK_DESIGNS.find(({ id }) => id === 'data-loss/db')!.text);
-  expect(lossFixes).toMatchObject([{ store: 'db', fault: 'fail db.primary', title: 'Set `replication: semi_sync` on db' }]);
+  expect(lossFixes).toMatchObject([{ store: 'db', fault: 'fail db.primary', title: 'Set `acks: 2` on db' }]);
 });
 
 const OVERLOADED = `users buyers { rate: 300/s }
