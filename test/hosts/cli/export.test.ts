@@ -220,11 +220,14 @@ describe('the folder of a design', () => {
   });
 
   test.each(['0.1', '0.1-e3e60a75'])('is recognised by a manifest of version %s', async (version) => {
-    const manifest = storedFiles('terraform', version)['terraform/.spandrel.json'];
-    const { spandrel } = workspace({ ...FILES, 'a/site.arch': TICKETS, 'a/infra/tf/.spandrel.json': manifest });
+    const stored = Object.entries(storedFiles('terraform', version)).map(([name, text]) => [
+      `a/${name.replace(/^terraform\//, 'infra/tf/')}`,
+      text,
+    ]);
+    const { spandrel } = workspace({ ...FILES, ...Object.fromEntries(stored) });
     for (const file of ['a/blog.arch', 'b/wiki.arch'])
       expect((await spandrel(`export terraform ${file} -o a/infra/tf`)).err).toContain('this folder belongs to site.arch');
-    expect((await spandrel('export terraform a/site.arch -o a/infra/tf --no-keep-data')).exit).toBe(0);
+    expect((await spandrel('export terraform a/site.arch -o a/infra/tf')).err).toContain('--accept-change');
   });
 
   test.each(['terraform', 'cdk'])('goes to another design in %s only with --adopt', async (target) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { exportArchitecture, MANIFEST } from '../../../../src/features/export/index.js';
+import { exportArchitecture } from '../../../../src/features/export/index.js';
 import { exportOver } from '../../../compatibility/upgrades/folders.js';
 import { design } from '../design.js';
 
@@ -94,17 +94,13 @@ describe('In a new folder, a program gets', () => {
 });
 
 describe('A deployed program', () => {
-  test('keeps its variables after an edit of `env`, until its entry is deleted', async () => {
-    const { files, exported } = folder();
-    const before = await exported(shop(''));
-    for (const _ of [1, 2]) {
-      const { names, notes } = await exported(shop('URL: db.url'));
-      expect(names).toEqual([...before.names, 'URL']);
-      expect(notes).toMatch(/^api: It keeps `DB_\w+`.* delete `api=…` from `variables`/m);
-    }
-    files.set(MANIFEST, files.get(MANIFEST)!.replace(/^ *"api=ASSETS_.*\n/m, ''));
+  test('loses variables after an edit of `env` with consent, and hears of it once', async () => {
+    const { exported } = folder();
+    await exported(shop(''));
     const { names, notes } = await exported(shop('URL: db.url'));
-    expect([names.filter((name) => name.startsWith('DB_')), notes.includes('It keeps')]).toEqual([[], false]);
+    expect(names.filter((name) => name.startsWith('DB_'))).toEqual([]);
+    expect(notes).toMatch(/^api: It no longer gets `DB_\w+`.* This change is accepted/m);
+    expect((await exported(shop('URL: db.url'))).notes).not.toContain('no longer gets');
   });
 
   test('gets them back when a reference goes', async () => {
