@@ -14,7 +14,17 @@ const IN_CI = 'portal/0.1';
 const isGuarded = (type: string): boolean => WITH_DATA.test(type) || /^AWS::(?:KMS::Key|SecretsManager::Secret)$/.test(type);
 
 /** The properties that differ between releases, and that no resource schema of CloudFormation lists as create-only. */
-const UPDATED_IN_PLACE: Readonly<Record<string, readonly string[]>> = {};
+const UPDATED_IN_PLACE: Readonly<Record<string, readonly string[]>> = {
+  'AWS::Cognito::UserPool': ['UserPoolAddOns', 'UserPoolTier'],
+  'AWS::RDS::DBInstance': ['AllowMajorVersionUpgrade'],
+  'AWS::SQS::Queue': ['RedrivePolicy', 'VisibilityTimeout'],
+};
+
+/** Early releases built a read replica and a WAF that their designs lack. The migration names each, with the edit that keeps it. */
+const DROPPED = [
+  { id: /PrimaryReplica1/, step: /read replicas fall from 1 to 0\. To keep it, write `replication_factor: 3`/ },
+  { id: /-edge\/LogsKey/, step: /loses the managed rules of AWS WAF[^]*`…-edge` in us-east-1 leaves the app/ },
+];
 
 /** Any other property counts as a replacement, of its resource and of those that refer to it. */
 function assumeReplacements(...deployments: Resources[]): Schemas {
@@ -36,12 +46,12 @@ function listLost(before: Resources, after: Resources): string[] {
   return [...before].flatMap(([id, { Type }]) => (isGuarded(Type) && (!after.has(id) || replaced.includes(id)) ? id : []));
 }
 
-async function writeProjects(name: string): Promise<{ old: Project; migrated: Project }> {
+async function writeProjects(name: string, edit = (text: string) => text): Promise<{ old: Project; migrated: Project; steps: string }> {
   const record = recordOf(name);
-  const architecture = await design(record.design, name.startsWith('portal') ? 'portal.arch' : 'library.arch');
+  const architecture = await design(edit(record.design), name.startsWith('portal') ? 'portal.arch' : 'library.arch');
   const filesOf = (texts: Iterable<[string, string]>) => [...texts].map(([path, text]) => ({ path, text }));
   const folder = new Map(Object.entries(record.cdk!));
-  const { isWritten, decision } = await exportOver(folder, architecture, 'cdk');
+  const { isWritten, decision, exported } = await exportOver(folder, architecture, 'cdk');
   expect({ isWritten, reasons: decision.reasons }).toEqual({ isWritten: true, reasons: [] });
   const { plan } = draftOf(architecture, 'cdk', folder.get('.spandrel.json')!);
   const migrated = writeProject(`migrated-${name.replace('/', '-')}`, filesOf(folder), plan!);
@@ -51,7 +61,7 @@ async function writeProjects(name: string): Promise<{ old: Project; migrated: Pr
     context: withInputs(context, migrated.context),
     allowsDeprecated: true,
   };
-  return { old, migrated };
+  return { old, migrated, steps: exported.kept!.steps?.join('\n') ?? '' };
 }
 
 /** The context of an old project, with the inputs of the migrated one. Its feature flags stay its own. */
@@ -63,19 +73,27 @@ function withInputs(own: Record<string, any>, given: Record<string, any>): Recor
   return { ...own, ...Object.fromEntries(merged), domains: Object.fromEntries(domains) };
 }
 
-async function deploymentsOf(name: string): Promise<{ before: Resources; after: Resources }> {
-  const { old, migrated } = await writeProjects(name);
-  const [first, second] = await synthesise([old, migrated]);
-  for (const { error, said } of [first!, second!]) expect(error, `${error} ${said}`).toBeNull();
-  return { before: resourcesOf(first!.templates), after: resourcesOf(second!.templates) };
+/** The lost resources, and the steps of the migration. */
+async function upgrade(name: string, edit?: (text: string) => string): Promise<{ lost: string[]; steps: string }> {
+  const { old, migrated, steps } = await writeProjects(name, edit);
+  const results = await synthesise([old, migrated]);
+  for (const { error, said } of results) expect(error, `${error} ${said}`).toBeNull();
+  const [before, after] = results.map(({ templates }) => resourcesOf(templates));
+  expect([...before!.values()].filter(({ Type }) => isGuarded(Type)).length).toBeGreaterThan(5);
+  return { lost: listLost(before!, after!), steps };
 }
 
 for (const name of RECORDS)
   test(`the project of ${name} keeps every store, key and secret`, { tags: name === IN_CI ? [] : ['release'] }, async () => {
-    const { before, after } = await deploymentsOf(name);
-    expect([...before.values()].filter(({ Type }) => isGuarded(Type)).length).toBeGreaterThan(5);
-    expect(listLost(before, after)).toEqual([]);
+    const { lost, steps } = await upgrade(name);
+    expect(lost.filter((each) => !DROPPED.some(({ id, step }) => id.test(each) && step.test(steps)))).toEqual([]);
   });
+
+test('the offered edits keep the read replica and the key of the WAF', { tags: 'release' }, async () => {
+  const edit = (text: string): string =>
+    `${text.replace('replicas: 1  backup', 'replication_factor: 3  backup')}\nwaf site_waf\nsite_waf -> site\n`;
+  expect((await upgrade('portal/0.1', edit)).lost).toEqual([]);
+});
 
 test('the comparison finds another logical ID, another fixed property, and a replaced key', () => {
   const deployment = (id: string, engine: string, keySpec: string): Resources =>

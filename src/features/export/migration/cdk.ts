@@ -10,12 +10,20 @@ import type { OldFolder } from './old-folder.js';
 const CALLS =
   'The stacks now call constructs for load balancers, alarms and settings, with the same logical IDs. If your own code refers to these, run `npm run build`.';
 
+const EDGE_STACK = 'lib/edge-stack.ts';
+
+const LEFT_STACK =
+  'The stack `…-edge` in us-east-1 leaves the app, and keeps running with its costs. Delete it in CloudFormation after the deployment.';
+
 export function migrateCdkProject(old: OldFolder, kept: PreviousExport, { design }: MigrationRequest): MigratedPart {
   const constructs = kept.constructs ?? readOwnConstructs(old);
   const isFlat = old.paths.includes('lib/config.ts') && !old.paths.includes(constructPath('settings'));
   return {
     kept: { ...kept, ...(constructs.length > 0 && { constructs }) },
-    review: () => (isFlat ? [{ component: design.name, message: CALLS }] : []),
+    review: ({ files }) => {
+      const losesEdge = old.paths.includes(EDGE_STACK) && !files.some(({ path }) => path === EDGE_STACK);
+      return [...(isFlat ? [CALLS] : []), ...(losesEdge ? [LEFT_STACK] : [])].map((message) => ({ component: design.name, message }));
+    },
   };
 }
 

@@ -159,7 +159,8 @@ const DEPLOY = `## Deployment
 - CloudFormation cannot delete a resource that another stack uses. To remove components or replicas, deploy the last stacks first:
   1. \`npx --no-install cdk deploy --exclusively '*-app'\`
   2. \`npx --no-install cdk deploy --exclusively '*-data*'\`
-  3. Deploy all stacks.`;
+  3. Deploy all stacks.
+- If a change also adds something that the app stack needs, no order works, and CloudFormation says that an export is in use. Deploy your previous commit with \`-c @aws-cdk/core:defaultCrossStackReferences=both\`, which removes the imports. Then deploy the change.`;
 
 const NEW_DOMAIN = `### A new domain
 
