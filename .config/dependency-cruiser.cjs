@@ -39,30 +39,45 @@ const layers = [
   ...within('ui', ['controllers', 'markdown'], ['panels', 'workbench'], ['shared-page']),
   ...within('hosts', ['cli', 'language-server', 'vscode', 'playground', 'library', 'markdown-it', 'local-run'], ['mcp']),
 ];
-const at = (folders) => `^(${folders.join('|')})/`;
+// The parts of the export, in the same way. src/features/export/README.md describes them.
+const exportParts = within(
+  'features/export',
+  ['output'],
+  ['folder'],
+  ['edits'],
+  ['programs'],
+  ['protections'],
+  ['readme'],
+  ['targets/exporter\\.ts'],
+  ['targets/aws-parts', 'targets/monitoring'],
+  ['targets/terraform', 'targets/cdk', 'targets/compose', 'targets/kubernetes', 'targets/k6'],
+  ['targets/aws\\.ts'],
+  ['migration'],
+  ['judgement'],
+  ['(index|load-exporter)\\.ts'],
+);
+const at = (folders) => `^(${folders.join('|')})(/|$)`;
 
-const upward = layers.slice(0, -1).map((layer, level) => ({
-  name: `layer-${level + 1}-imports-upwards`,
-  severity: 'error',
-  comment: 'A layer may only import from lower layers.',
-  from: { path: at(layer) },
-  to: {
-    path: at(layers.slice(level + 1).flat()),
-  },
-}));
-const sideways = layers
-  .filter((layer) => layer.length > 1)
-  .flatMap((layer) =>
-    layer.map((folder) => ({
-      name: `${folder.replace('src/', '')}-imports-a-sibling`,
-      severity: 'error',
-      comment: 'Folders of one layer must not import each other. Shared code belongs in a lower layer.',
-      from: { path: at([folder]) },
-      to: {
-        path: at(layer.filter((other) => other !== folder)),
-      },
-    })),
-  );
+const forbidUpward = (name, rows) =>
+  rows.slice(0, -1).map((row, level) => ({
+    name: `${name}-${level + 1}-imports-upwards`,
+    severity: 'error',
+    comment: 'A layer may only import from lower layers.',
+    from: { path: at(row) },
+    to: { path: at(rows.slice(level + 1).flat()) },
+  }));
+const forbidSideways = (rows) =>
+  rows
+    .filter((row) => row.length > 1)
+    .flatMap((row) =>
+      row.map((folder) => ({
+        name: `${folder.replace('src/', '')}-imports-a-sibling`,
+        severity: 'error',
+        comment: 'Folders of one layer must not import each other. Shared code belongs in a lower layer.',
+        from: { path: at([folder]) },
+        to: { path: at(row.filter((other) => other !== folder)) },
+      })),
+    );
 
 // The modules that run a use case. A host may import only their types.
 const behindTheApi = [
@@ -76,8 +91,15 @@ const standIn = '^src/features/export/programs/stand-in/program/';
 
 module.exports = {
   forbidden: [
-    ...upward,
-    ...sideways,
+    ...forbidUpward('layer', layers),
+    ...forbidUpward('export-part', exportParts),
+    ...forbidSideways([...layers, ...exportParts]),
+    {
+      name: 'export-file-without-a-part',
+      severity: 'error',
+      from: {},
+      to: { path: '^src/features/export/', pathNot: at(exportParts.flat()) },
+    },
     { name: 'folder-without-a-layer', severity: 'error', from: {}, to: { path: '^src/', pathNot: at(layers.flat()) } },
     {
       name: 'analysis-is-imported-by-its-indexes',
