@@ -32,6 +32,14 @@ test('a rewritten file is one overlap', () => {
   expect(merge(lines('a'), lines('b'), `${lines('a')}c\n`).overlaps).toHaveLength(1);
 });
 
+test('a long file with its blocks in another order is one overlap, with all lines of both sides', { tags: 'release' }, () => {
+  const blocks = Array.from({ length: 9000 }, (_, index) => `block${index} {\n}\n\n`);
+  const [base, edited] = [blocks.join(''), blocks.toReversed().join('')];
+  const { text: merged, overlaps } = merge(base, edited, `# New\n${base}`);
+  expect([overlaps.length, merged.includes(edited), merged.includes(`# New\n${base}`)]).toEqual([1, true, true]);
+  expect(merge(base, `${base}# Mine\n`, `# New\n${base}`).overlaps).toEqual([]);
+});
+
 test('without a base, the sides of the markers are the two texts', async () => {
   const texts = fc.stringMatching(/^[abc]{0,12}$/).map(text);
   const side = (merged: string, group: string): string =>

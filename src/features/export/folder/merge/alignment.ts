@@ -30,12 +30,13 @@ export function unaligned(text: string): string {
     .join('');
 }
 
-/** Aligns the attributes of a text. Those that one of the `sources` has in the same sequence keep its spaces; the last source wins. */
-export function realigned(text: string, sources: readonly string[]): string {
+/** Returns a function that aligns the attributes of a text. Those that one of the `sources` has in the same sequence keep its spaces; the last source wins. */
+export function createAligner(sources: readonly string[]): (text: string) => string {
   const known = new Map(sources.flatMap(runsOf).map((run) => [padded(run, 0), run.text]));
-  return runsOf(text)
-    .map((run) => known.get(run.text) ?? padded(run, Math.max(...run.attributes.map(({ name }) => name.length))))
-    .join('');
+  return (text) =>
+    runsOf(text)
+      .map((run) => known.get(run.text) ?? padded(run, Math.max(...run.attributes.map(({ name }) => name.length))))
+      .join('');
 }
 
 /** Each attribute of a text with every number of spaces. */

@@ -1,6 +1,6 @@
 // Finds the text of the last export from its digest. A manifest lacks that text, for example after a search and replace in the whole folder.
 import { diffIndices, type IDiffIndicesResult } from 'node-diff3';
-import { linesOf } from './merge.js';
+import { isRewritten, linesOf } from './merge.js';
 
 /** Maximum number of characters in all texts that are tried as the base of one file. */
 const MAX_SEARCH = 10_000_000;
@@ -14,6 +14,7 @@ type Hunk = IDiffIndicesResult<string>;
 export function searchBase(edited: string, exported: string, isBase: (text: string) => boolean): string | null {
   const mine = linesOf(edited);
   const theirs = linesOf(exported);
+  if (isRewritten(mine, theirs)) return null;
   // A comparison would mix appended blocks with the changes of the last exported one, so the file is also tried without them.
   const lastBlock = mine.findLastIndex((line) => /^\w/.test(line) && theirs.includes(line));
   const appended = mine.findIndex((line, index) => index > lastBlock && line === '\n' && /^\S/.test(mine[index + 1] ?? ''));

@@ -1,4 +1,4 @@
-import { areSeparateBlocks, areSiblings, realigned, repeatedNames, unaligned } from './alignment.js';
+import { areSeparateBlocks, areSiblings, createAligner, repeatedNames, unaligned } from './alignment.js';
 import { merge, type Merge } from './merge.js';
 import { mergeRemovedBlocks } from './removed-blocks.js';
 
@@ -11,8 +11,8 @@ export function mergeHcl(base: string | null, edited: string, exported: string):
   const { text, overlaps } = merge(base && unaligned(base), unaligned(edited), unaligned(exported), areUnordered);
   const outsideMarkers = overlaps.reduce((rest, overlap) => rest.replace(overlap.text, ''), text.replaceAll('\r\n', '\n'));
   if (repeatedNames(outsideMarkers) > repeatedNames(edited)) return exact;
-  const sources = [exported, edited];
-  return { text: realigned(text, sources), overlaps: overlaps.map((each) => ({ ...each, text: realigned(each.text, sources) })) };
+  const align = createAligner([exported, edited]);
+  return { text: align(text), overlaps: overlaps.map((each) => ({ ...each, text: align(each.text) })) };
 }
 
 function areUnordered(lines: readonly string[]): boolean {

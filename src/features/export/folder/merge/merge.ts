@@ -1,4 +1,9 @@
+import { diffArrays } from 'diff';
 import { diff3Merge, diffComm, diffIndices } from 'node-diff3';
+
+/** Texts with more lines are merged only if they differ by at most `MAX_EDITS` added and removed lines. */
+const LONG_TEXT = 25_000;
+const MAX_EDITS = 4000;
 
 const MARKERS = { edited: '<<<<<<< your edit', base: '||||||| last export', divider: '=======', exported: '>>>>>>> new export' } as const;
 
@@ -56,7 +61,13 @@ function editedLinesOf({ text }: Overlap): string {
   return lines.slice(0, end).join('');
 }
 
+/** True for long texts that differ too much. `node-diff3` has no limit, and takes quadratic time for moved blocks: 2.5 s for 22,000 reversed lines. */
+export function isRewritten(before: readonly string[], after: readonly string[]): boolean {
+  return Math.min(before.length, after.length) > LONG_TEXT && !diffArrays([...before], [...after], { maxEditLength: MAX_EDITS });
+}
+
 function twoWay(mine: readonly string[], theirs: readonly string[]): (string | Overlap)[] {
+  if (isRewritten(mine, theirs)) return [overlap(1, mine.join(''), null, theirs.join(''))];
   let done = 0;
   return diffComm(mine, theirs).map((part) => {
     const line = done + 1;
@@ -71,6 +82,7 @@ function threeWay(
   theirs: readonly string[],
   areUnordered?: AreUnordered,
 ): (string | Overlap)[] {
+  if (isRewritten(base, mine) || isRewritten(base, theirs)) return [overlap(1, mine.join(''), base.join(''), theirs.join(''))];
   return diff3Merge(mine, base, theirs).map((region) => {
     if (region.ok) return region.ok.join('');
     const { a: edited, o: earlier, b: exported, aIndex } = region.conflict;
