@@ -9,11 +9,11 @@ import { deploy, holdsData, stopRealProvider, type Change } from './upgrades/dep
 const IN_CI = { record: 'portal/0.2', name: 'terraform' } as const;
 const OTHERS = listFolders('terraform', 'modules', 'flat').filter(({ record, name }) => record !== IN_CI.record || name !== IN_CI.name);
 
-/** The arguments that the owner has edited. */
+/** The arguments that the owner can have edited, each with its value and a text of that edit. */
 const EDITED = [
-  ['aws_db_instance', 'backup_retention_period', 35],
-  ['aws_cloudfront_distribution', 'retain_on_delete', true],
-  ['aws_ecs_service', 'force_delete', true],
+  ['aws_db_instance', 'backup_retention_period', 35, '= 35'],
+  ['aws_cloudfront_distribution', 'retain_on_delete', true, 'retain_on_delete'],
+  ['aws_ecs_service', 'force_delete', true, 'force_delete'],
 ] as const;
 
 const isLost = ({ change }: Change): boolean => change.actions.some((action) => action === 'delete' || action === 'forget');
@@ -37,20 +37,22 @@ function summarise(changes: readonly Change[]): string {
 }
 
 async function upgrade(record: string, name: FolderName) {
-  const { files, architecture } = await openOwnedFolder(record, name);
+  const { files, edits, architecture } = await openOwnedFolder(record, name);
   const old = new Map(files);
   expect((await upgradeAsOwner(files, architecture, name)).isWritten).toBe(true);
-  return { files, plan: await deploy(old, [files]) };
+  const edited = EDITED.filter(([, , , text]) => edits.some(([, made]) => made.includes(text)));
+  return { files, edited, plan: await deploy(old, [files]) };
 }
 
-function expectNothingLost(changes: readonly Change[]): void {
+function expectNothingLost(changes: readonly Change[], edited: readonly (typeof EDITED)[number][]): void {
   expect(changes.filter(({ type }) => holdsData(type)).length).toBeGreaterThan(5);
   expect(listLostStores(changes)).toEqual([]);
-  const own = changes.filter(({ address }) => ['aws_sns_topic.audit', 'aws_sqs_queue.own'].includes(address));
-  expect(own.map(({ change }) => change.actions.join())).toEqual(['no-op', 'no-op']);
-  for (const [type, argument, value] of EDITED) {
-    const edited = changes.filter((each) => each.type === type && each.change.before?.[argument] === value && !isLost(each));
-    expect(new Set(edited.map(({ change }) => change.after?.[argument])), argument).toEqual(new Set([value]));
+  const added = changes.filter(({ address }) => ['aws_sns_topic.audit', 'aws_sqs_queue.own'].includes(address));
+  expect(added.map(({ change }) => change.actions.join())).toEqual(['no-op', 'no-op']);
+  expect(edited.length).toBeGreaterThan(1);
+  for (const [type, argument, value] of edited) {
+    const own = changes.filter((each) => each.type === type && each.change.before?.[argument] === value && !isLost(each));
+    expect(new Set(own.map(({ change }) => change.after?.[argument])), argument).toEqual(new Set([value]));
   }
 }
 
@@ -58,10 +60,10 @@ afterAll(stopRealProvider);
 
 if (has(TERRAFORM)) {
   test('A flat folder keeps its stores and edits. A plan without its moves, or with another name, loses stores', async ({ annotate }) => {
-    const { files, plan } = await upgrade(IN_CI.record, IN_CI.name);
+    const { files, edited, plan } = await upgrade(IN_CI.record, IN_CI.name);
     const changes = await plan(files);
     await annotate(summarise(changes));
-    expectNothingLost(changes);
+    expectNothingLost(changes, edited);
     const broken = new Map(files)
       .set('moved_from_0.2.tf', files.get('moved_from_0.2.tf')!.replace(/^moved \{\n {2}from = aws_s3_bucket\.assets\n.*\n\}/m, ''))
       .set('main.tf', files.get('main.tf')!.replace(/(?<=database_name += )"store_db"/, '"other"'));
@@ -77,10 +79,10 @@ if (has(TERRAFORM)) {
     'The folder $name of $record keeps its stores and edits',
     { tags: 'release' },
     async ({ record, name }, { annotate }) => {
-      const { files, plan } = await upgrade(record, name);
+      const { files, edited, plan } = await upgrade(record, name);
       const changes = await plan(files);
       await annotate(summarise(changes));
-      expectNothingLost(changes);
+      expectNothingLost(changes, edited);
     },
   );
 }

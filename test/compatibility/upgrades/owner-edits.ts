@@ -58,6 +58,9 @@ export async function openOwnedFolder(record: string, name: FolderName) {
   return { files, edits, architecture };
 }
 
+/** A call leaves out the default of its module, so the owner edits the module. */
+const BACKUPS_IN_MODULE: Edit = [/^modules\/sql_database\/main/, /(?<=backup_retention_period +)= var\.backup_days/, '= 35'];
+
 const CONFLICT = /^<{7} your edit\n[\s\S]*?^={7}\n([\s\S]*?)^>{7} new export\n/gm;
 
 /** Exports with conflict markers. The owner takes the new export in each conflict, and makes its edits again in their new places. */
@@ -66,9 +69,7 @@ export async function upgradeAsOwner(files: Map<string, string>, architecture: A
   const made = EDITS[name]!.filter(([, , text]) => hasText(text));
   const result = await exportOver(files, architecture, name, { markers: true });
   for (const { path } of result.comparison.marked) files.set(path, files.get(path)!.replace(CONFLICT, '$1'));
-  makeEdits(
-    files,
-    made.filter(([, , text]) => !hasText(text)),
-  );
+  for (const edit of [...made, BACKUPS_IN_MODULE])
+    if (made.some(([, , text]) => text === edit[2]) && !hasText(edit[2])) makeEdits(files, [edit]);
   return result;
 }

@@ -106,7 +106,7 @@ const EarlierState = v.object({ key: Name, stores: Stores, zones: v.exactOptiona
 
 const ADDRESS = String.raw` [a-z]\w*(?:\.[a-z][\w-]*|\[(?:\d+|"[\w-]+")\])+`;
 const CALL_ENTRY = new RegExp(
-  String.raw`^(?:(?:roles|expose|undeclared|sources|store|group)(?: [\w*]+)+|(?:labels|variants|guarded|retired) [\w-]+(?:${ADDRESS})+|moved${ADDRESS}${ADDRESS})$`,
+  String.raw`^(?:(?:roles|expose|sources|store|group)(?: [\w*]+)+|(?:labels|variants|guarded|retired) [\w-]+(?:${ADDRESS})+|moved${ADDRESS}${ADDRESS})$`,
 );
 const PAIR = /^\w+=\w+$/;
 

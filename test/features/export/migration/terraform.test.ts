@@ -94,17 +94,17 @@ describe('A folder with calls', () => {
 
   test('keeps its moves and all its variables, and gets no further move', async () => {
     const folder = await storedFolder('0.6', 'terraform');
-    expect(warningsOf(await folder.exportAgain())).not.toMatch(/move into modules|now declares|ignores values/);
+    expect(warningsOf(await folder.exportAgain())).not.toMatch(/move into modules|now declares|unexposed/);
     expect(movesIn(folder.files)).toEqual(movesIn(folder.old));
     expect(folder.root()).toMatch(/\bvar\.log_retention_days\b/);
   });
 
-  test('declares no optional variable that its owner can have declared, and says so', async () => {
+  test('that was short gets the check of its optional variables, with the step for an own one', async () => {
     const folder = await storedFolder('0.6', 'modules');
-    expect(warningsOf(await folder.exportAgain())).toMatch(/now declares `account_id`[\s\S]*ignores values for `tags`/);
+    expect(warningsOf(await folder.exportAgain())).toMatch(/now declares `account_id`[\s\S]*rename yours/);
     await folder.exportAgain();
     expect(movesIn(folder.files)).toEqual([]);
-    expect(folder.root()).not.toContain('variable "tags"');
+    expect(folder.files.get('unexposed.tf')).toContain('variable "tags"');
   });
 });
 

@@ -12,8 +12,8 @@ import { isRootFile, readOldRoot } from './old-root.js';
 const MOVED =
   'Resources move into modules. Run `terraform init`, and check that the plan replaces no store. `terraform validate` fails for your own references to them: use the outputs of the modules.';
 
-const UNDECLARED =
-  'Terraform ignores values for `tags`, `cpu_architecture`, `apply_immediately`, `log_retention_days`, `…_env`, `…_secrets` and `…_release_parameter` unless `terraform.expose` in .archrc.json lists them. To stop a plan with such a value, delete `undeclared *` from .spandrel.json.';
+const GUARDED =
+  'unexposed.tf now declares the optional variables, and stops a plan with a value that Terraform has ignored until now. If you have declared one of its names, rename yours, or delete the name from that file.';
 
 export function migrateLayout(old: OldFolder, kept: PreviousExport, { design, decisions }: MigrationRequest): MigratedPart {
   const rootFiles = old.paths.filter(isRootFile);
@@ -29,14 +29,13 @@ export function migrateLayout(old: OldFolder, kept: PreviousExport, { design, de
     old.kept,
     TERRAFORM_ROLES.filter((role) => !adopted.includes(role)),
   );
-  // A flat root had every variable. The owner of a short one can have declared a variable that it left out.
+  // A flat root had every variable, and a short one left out the optional ones.
   const isShort = !isFlat && !calls.includes('expose *') && !decisions.terraform?.expose?.includes('*');
-  const variables = [...(isFlat ? ['expose *'] : []), ...(isShort ? ['undeclared *'] : [])];
-  const steps = [...(adoption.calls.length > 0 ? [MOVED] : []), ...(isShort ? [UNDECLARED] : [])];
+  const steps = [...(adoption.calls.length > 0 ? [MOVED] : []), ...(isShort ? [GUARDED] : [])];
   return {
     kept: {
       ...kept,
-      calls: [...calls.filter((entry) => !/^(?:roles|sources) /.test(entry)), ...variables, ...adoption.calls],
+      calls: [...calls.filter((entry) => !/^(?:roles|sources) /.test(entry)), ...(isFlat ? ['expose *'] : []), ...adoption.calls],
       retained: adoption.retained,
     },
     review: (built): MigrationStep[] => [

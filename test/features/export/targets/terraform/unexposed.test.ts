@@ -25,11 +25,3 @@ test('the file is emptied when all variables are exposed, and stays empty', () =
   expect(textOf(exported([], manifestOf(second)), 'unexposed.tf')).toBe('');
   expect(textOf(exported(['*']), 'unexposed.tf')).toBeUndefined();
 });
-
-test('a folder whose owner may declare these variables never gets the file', () => {
-  const first = exported(['tags']);
-  const files = first.files.filter(({ path }) => path !== 'unexposed.tf');
-  const second = exported([], manifestOf({ ...first, files, kept: { ...first.kept, calls: [...first.kept.calls, 'undeclared *'] } }));
-  expect(textOf(second, 'unexposed.tf')).toBeUndefined();
-  expect(textOf(exported([], manifestOf(second)), 'unexposed.tf')).toBeUndefined();
-});

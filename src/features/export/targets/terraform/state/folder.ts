@@ -27,11 +27,6 @@ export class Folder {
     return this.exposed.has('*') || this.exposed.has(name);
   }
 
-  /** True if the owner's files may declare the variables that are not exposed, so that the export must not. */
-  get leavesUndeclared(): boolean {
-    return this.entries('undeclared').length > 0;
-  }
-
   /** True for a role with a module of the user. */
   replaces(role: TerraformRole): boolean {
     return this.modules[role] !== undefined;
@@ -42,17 +37,13 @@ export class Folder {
   }
 
   /** The words of the entries of one kind in the last export. */
-  entries(kind: 'expose' | 'undeclared' | 'store' | 'group' | 'labels' | 'variants' | 'moved' | 'guarded' | 'retired'): string[][] {
+  entries(kind: 'expose' | 'store' | 'group' | 'labels' | 'variants' | 'moved' | 'guarded' | 'retired'): string[][] {
     return (this.last.calls ?? []).flatMap((entry) => (entry.startsWith(`${kind} `) ? [entry.split(' ').slice(1)] : []));
   }
 
   /** The entries for the next export. */
   get kept(): string[] {
-    return [
-      ...this.entries('undeclared').map((words) => `undeclared ${words.join(' ')}`),
-      ...[...this.exposed].map((name) => `expose ${name}`),
-      ...[...this.keptGroups].map((group) => `group ${group}`),
-    ];
+    return [...[...this.exposed].map((name) => `expose ${name}`), ...[...this.keptGroups].map((group) => `group ${group}`)];
   }
 }
 
