@@ -5,7 +5,6 @@ export * from './content-hash.js';
 export * from './counted.js';
 export * from './deep-equal.js';
 export * from './escape.js';
-export * from './group-by.js';
 export * from './in-turns.js';
 export * from './listed.js';
 export * from './memoise.js';

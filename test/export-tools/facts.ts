@@ -1,5 +1,3 @@
-import { groupBy } from '../../src/base/index.js';
-
 /** The facts of an export, independent of the tool. They are read from a Terraform state and from CloudFormation templates, and compared. */
 export interface Facts {
   /** Connections such as `api -> orders:5432`. `internet` is any address, and `10.1.0.0/16` another network. Both sides of each rule must exist. */
@@ -75,7 +73,7 @@ export function joinAccess(into: readonly string[], outOf: readonly string[]): s
 
 /** Groups alarms by their description without its subject. A module names that by its key, and the CDK by its name and region. */
 export function byCondition(alarms: readonly (readonly [description: string, facts: object])[]): Record<string, object> {
-  const groups = groupBy(alarms, ([description]) => description.replace(/^[\w.@]+ | \(in [\w-]+\)$/g, ''));
+  const groups = Map.groupBy(alarms, ([description]) => description.replace(/^[\w.@]+ | \(in [\w-]+\)$/g, ''));
   return Object.fromEntries([...groups].map(([condition, own]) => [condition, sorted(own.map(([, facts]) => facts))]));
 }
 

@@ -1,5 +1,4 @@
 /** Pairs the resources of both tools, and compares all their settings. */
-import { groupBy } from '../../../src/base/index.js';
 import { awsDefault } from './aws-defaults.js';
 import { printed, snakeCase, textsAt, type BuiltResource, type Setting } from './settings.js';
 
@@ -50,7 +49,7 @@ export function differencesBetween(terraform: readonly BuiltResource[], cdk: rea
 /** Pairs the most similar resources of each type, and alarms by their metric. Equal ones, such as shards, pair in the order of their names. */
 function paired(terraform: readonly BuiltResource[], cdk: readonly BuiltResource[]): Counterparts {
   const groupsOf = (resources: readonly BuiltResource[]): Map<string, BuiltResource[]> =>
-    groupBy(
+    Map.groupBy(
       resources.toSorted((a, b) => byNumbers(withoutHash(a), withoutHash(b))),
       (each) => `${each.type} ${textsAt(each, 'metric_name')[0]}`,
     );

@@ -1,5 +1,4 @@
 /** Resources that are only settings of another one. The tools divide a system into resources in different ways. */
-import { groupBy } from '../../../src/base/index.js';
 import { mapTexts, printed, textsAt, type BuiltResource, type Setting } from './settings.js';
 
 /** By the type of a part: the argument that names its owner, the type of the owner, and the path of its settings there. */
@@ -79,7 +78,9 @@ function withMergedCopies(resources: readonly BuiltResource[]): BuiltResource[] 
   const successors = new Map<string, string>();
   for (const [pattern, except] of COPIES) {
     const copies = all.filter(({ id }) => pattern.test(id));
-    for (const [first, ...others] of groupBy(copies, ({ settings }) => printed(settings.filter(({ path }) => path !== except))).values()) {
+    for (const [first, ...others] of Map.groupBy(copies, ({ settings }) =>
+      printed(settings.filter(({ path }) => path !== except)),
+    ).values()) {
       for (const { id, settings } of others) {
         first!.settings.push(...settings.filter(({ path }) => path === except));
         successors.set(id, first!.id);

@@ -1,5 +1,4 @@
 import { decode, encode, ExtData } from '@msgpack/msgpack';
-import { groupBy } from '../../../src/base/index.js';
 import { blockOf, SERVICE, type RealProvider } from '../edits/real-provider.js';
 import type { Resource } from '../terraform/facts.js';
 import type { Block } from '../terraform/schema.js';
@@ -12,7 +11,7 @@ export async function plannedDefaults(provider: RealProvider, resources: readonl
   // Resources that write the same arguments get the same defaults.
   const shapeOf = ({ configured }: Resource): string =>
     JSON.stringify(configured, (_, value: unknown) => (typeof value === 'object' ? value : 0));
-  for (const [type, ofType] of groupBy(resources, (each) => each.type)) {
+  for (const [type, ofType] of Map.groupBy(resources, (each) => each.type)) {
     const block = blockOf(provider.schema.resource_schemas[type].block);
     const shapes = [...new Map(ofType.map((each) => [shapeOf(each), each.configured!])).values()];
     const writers = new Map(shapes.flatMap((each) => optionalNames(block, each).map((name) => [name, each] as const)));

@@ -3,7 +3,6 @@
  * the provider schema. It cannot check references, expressions and plans, so it is a fallback.
  */
 import { parse } from '@cdktn/hcl2json';
-import { groupBy } from '../../../src/base/index.js';
 import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { isUnknown } from '../../../src/features/import/aws/references.js';
 import { built } from '../../features/export/built/index.js';
@@ -19,7 +18,7 @@ const checkedFolders = new Map<string, string[]>();
 /** The problems of a module and of its local modules. Moves name resources that are not declared, so only Terraform checks them. */
 export async function staticProblems(files: readonly ExportFile[], schema: ProviderSchema): Promise<string[]> {
   const problems: string[] = [];
-  for (const own of groupBy(files, ({ path }) => path.replace(/[^/]*$/, '')).values()) {
+  for (const own of Map.groupBy(files, ({ path }) => path.replace(/[^/]*$/, '')).values()) {
     const key = JSON.stringify(own);
     if (!checkedFolders.has(key)) checkedFolders.set(key, await problemsIn(own, schema));
     problems.push(...checkedFolders.get(key)!);

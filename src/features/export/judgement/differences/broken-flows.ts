@@ -1,11 +1,11 @@
-import { groupBy, listed, shortList } from '../../../../base/index.js';
+import { listed, shortList } from '../../../../base/index.js';
 import type { PlanGap } from '../../../../catalogue/aws-plan/tracing/gaps.js';
 import type { ConsequenceCause } from './consequence-cause.js';
 import type { Consequence } from './consequence.js';
 
 /** Names each cause, with the flows that it stops without a fault. */
 export function brokenFlows(all: readonly PlanGap[]): Consequence[] {
-  return [...groupBy(all, ({ cause }) => cause)].map(([text, gaps]) => {
+  return [...Map.groupBy(all, ({ cause }) => cause)].map(([text, gaps]) => {
     const [first] = gaps;
     const common = { about: 'flow', isBlocking: true, ...(first && { cause: causeOfGaps(first, gaps) }) } as const;
     const steady = gaps.filter(({ effect }) => effect !== 'failover' && effect !== 'restore');

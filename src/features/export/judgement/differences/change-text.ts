@@ -1,4 +1,4 @@
-import { groupBy, listed } from '../../../../base/index.js';
+import { listed } from '../../../../base/index.js';
 import { kindDeclarationOf } from '../../../../catalogue/contracts/metrics/units.js';
 import { quantityLiteral, type Architecture, type Dimension, type Fields, type Value } from '../../../../model/index.js';
 import { definedEntries } from '../../../../catalogue/contracts/view.js';
@@ -16,7 +16,7 @@ export function changeTexts(design: Architecture, changes: readonly DeployedChan
     const dimension = DIMENSIONS.find((each) => type.startsWith(each)) ?? 'number';
     return value === undefined ? `no \`${property}\`` : `\`${property}: ${literal(value, dimension)}\``;
   };
-  return [...groupBy(changes, ({ component }) => component.id)].map(([id, own]) => [id, listed(own.map(textOf))]);
+  return [...Map.groupBy(changes, ({ component }) => component.id)].map(([id, own]) => [id, listed(own.map(textOf))]);
 }
 
 function literal(value: Value, dimension: Dimension): string {

@@ -1,4 +1,4 @@
-import { counted, groupBy, listed, shortList, sumBy } from '../../../../base/index.js';
+import { counted, listed, shortList, sumBy } from '../../../../base/index.js';
 import { gapsOf } from '../../../../catalogue/aws-plan/tracing/gaps.js';
 import { noteLine, type PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { expectationCountText } from '../../../../analysis/judge/index.js';
@@ -204,7 +204,7 @@ function unaffectedNotes(judged: AsDeployed | null): string[] {
 }
 
 function rowsOf(missing: readonly Stated[]): [string, string][] {
-  return [...groupBy(missing, ({ subject }) => subject)].map(([subject, own]) => [
+  return [...Map.groupBy(missing, ({ subject }) => subject)].map(([subject, own]) => [
     subject,
     own.map(({ name }) => `\`${name}\``).join(', '),
   ]);

@@ -1,4 +1,4 @@
-import { groupBy, listed } from '../../../../base/index.js';
+import { listed } from '../../../../base/index.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import type { Consequence } from './consequence.js';
 import { markdownSentence, table } from '../../output/markdown.js';
@@ -22,7 +22,7 @@ export function describeMissing(protections: readonly CoveredProtection[], isAcc
     const note = { component: each.component.id, message: each.coverage.refusal };
     return { ...each, note, isBlocking: !isAccepted(note) };
   });
-  return [...groupBy(missing, ({ note, isBlocking }) => `${isBlocking} ${note.message}`).values()].flatMap((all): Consequence | [] => {
+  return [...Map.groupBy(missing, ({ note, isBlocking }) => `${isBlocking} ${note.message}`).values()].flatMap((all): Consequence | [] => {
     const [first] = all;
     if (!first) return [];
     const { name, property, harm, note, isBlocking } = first;
@@ -41,7 +41,7 @@ export function describeMissing(protections: readonly CoveredProtection[], isAcc
 export function uncheckedNotes(protections: readonly CoveredProtection[]): string[] {
   return (['program', 'operator'] as const).flatMap((provider) => {
     const own = protections.filter(({ coverage }) => coverage === provider);
-    const texts = [...groupBy(own, ({ text }) => text)].map(([text, all]) => `${text} of ${namesOf(all)}`);
+    const texts = [...Map.groupBy(own, ({ text }) => text)].map(([text, all]) => `${text} of ${namesOf(all)}`);
     const who = provider === 'program' ? 'Your programs' : 'Components outside this export';
     return texts.length > 0 ? `${who} must provide these protections, which Spandrel cannot check: ${texts.join('; ')}.` : [];
   });
@@ -50,8 +50,8 @@ export function uncheckedNotes(protections: readonly CoveredProtection[]): strin
 /** The section of the README. */
 export function protectionSection(protections: readonly CoveredProtection[]): string[] {
   const providerOf = ({ coverage }: CoveredProtection): string => (typeof coverage === 'string' ? PROVIDERS[coverage] : '**Missing**');
-  const rows = [...groupBy(protections, ({ text }) => text)].flatMap(([text, same]) =>
-    [...groupBy(same, providerOf)].map(([provider, all]) => [markdownSentence(text), markdownSentence(namesOf(all)), provider]),
+  const rows = [...Map.groupBy(protections, ({ text }) => text)].flatMap(([text, same]) =>
+    [...Map.groupBy(same, providerOf)].map(([provider, all]) => [markdownSentence(text), markdownSentence(namesOf(all)), provider]),
   );
   return rows.length > 0 ? ['## Protections', table(['Protection', 'Components', 'Provided by'], rows)] : [];
 }

@@ -1,6 +1,5 @@
 // Finds the settings that change nothing in the load test or in the monitoring, by exporting the design again with other values.
 // These targets deploy nothing, so no verdict depends on them. The kinds declare what the other targets do with each property.
-import { groupBy } from '../../../../base/index.js';
 import { callsIn } from '../../../../catalogue/contracts/call-graph.js';
 import { kindDeclarationOf } from '../../../../catalogue/contracts/metrics/units.js';
 import { definedEntries, setView, viewAt } from '../../../../catalogue/contracts/view.js';
@@ -50,7 +49,7 @@ export function* unusedValues(
 ): Generator<number, UnusedValues> {
   const read = new Set<string>();
   const own = outputOf(recorded(design, read));
-  const bySubject = groupBy(explained, ({ subject }) => subject);
+  const bySubject = Map.groupBy(explained, ({ subject }) => subject);
   const isNoted = ({ subject, name }: Stated): boolean => bySubject.get(subject)?.some((each) => each.name === name) === true;
   let [left, untried] = [BUDGET, 0];
   const differs = (other: Architecture): boolean => {
@@ -150,7 +149,7 @@ function optionTrials(design: Architecture): Trial[] {
   const ofUsers = withoutStandbys(design)
     .flows.flatMap(callsIn)
     .filter(({ from }) => viewAt(design, from, 'users') !== null);
-  return [...groupBy(ofUsers, callName)].flatMap(([subject, calls]) =>
+  return [...Map.groupBy(ofUsers, callName)].flatMap(([subject, calls]) =>
     [...new Map(calls.flatMap(({ options }) => definedEntries<Value>(options as Fields)))].map(([name, value]): Trial => ({
       subject,
       name,

@@ -1,5 +1,5 @@
 // Decides which user each program has in an SQL database: one that the deployment creates, one that the owner creates, or the master user.
-import { groupBy, shortList } from '../../../../base/index.js';
+import { shortList } from '../../../../base/index.js';
 import { withConnected } from '../../../../catalogue/aws-resources/connected.js';
 import type { DatabasePlan, Dependency, Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { shorten } from '../../../../catalogue/plan-parts/names.js';
@@ -40,7 +40,7 @@ export function withDatabaseLogins(plan: Plan): Plan {
   const databases = new Map(plan.regions.flatMap((region) => withConnected(region).databases).map((each) => [each.origin.key, each]));
   // A follower has the users of its source.
   const sourceOf = (database: DatabasePlan): DatabasePlan => databases.get(database.follows?.key ?? '') ?? database;
-  const families = groupBy([...databases.values()], sourceOf);
+  const families = Map.groupBy([...databases.values()], sourceOf);
   const logins: Login[] = [];
   const loggedIn = <P extends ProgramPlan>(caller: P): P => {
     const env = new Map(caller.program.env);
@@ -69,7 +69,7 @@ export function withDatabaseLogins(plan: Plan): Plan {
     services: region.services.map(loggedIn),
     managed: region.managed.map((each) => (each.is === 'function' ? loggedIn(each) : each)),
   }));
-  const byDatabase = groupBy(logins, ({ database }) => database.origin.key);
+  const byDatabase = Map.groupBy(logins, ({ database }) => database.origin.key);
   const withUsers = (database: DatabasePlan): DatabasePlan => {
     const generated = (byDatabase.get(database.origin.key) ?? []).filter(({ choice }) => choice.is === 'generated');
     return generated.length > 0 ? { ...database, users: [...new Set(generated.map(({ user }) => user))].sort() } : database;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/index.js';
 import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../../catalogue/plan-parts/names.js';
 import {
   isCluster,
@@ -139,7 +138,7 @@ export function replicasStack(scope: Scope, region: RegionPlan, network: PartNam
   const stores = earlyReplicas(region);
   const name = ({ is, origin }: EarlyReplica): string => camel(origin.key) + EARLY[is][1];
   for (const { origin } of stores) scope.recordConstruct(origin, pascal(origin.key));
-  const groups = [...groupBy(stores, ({ is }) => EARLY[is])];
+  const groups = [...Map.groupBy(stores, ({ is }) => EARLY[is])];
   const hasFiles = stores.some(({ is }) => is === 'files');
   const place = region.origin ? sourceLocation(region.origin) : region.code;
   const logs = [

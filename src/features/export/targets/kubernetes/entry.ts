@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/index.js';
 import type { Component } from '../../../../model/index.js';
 import { pathExpression, rulesOf, wildcardPath, type RequestMatch } from '../../../../catalogue/plan-parts/request-match.js';
 import type { Note } from '../../../../catalogue/plan-parts/routing.js';
@@ -38,7 +37,7 @@ export function entryTargets(
     const calls = design.edges.flatMap((edge) => (edge.to === id ? edge.calls.filter(({ way }) => isForwarded(way)) : []));
     return { id, name, port, calls };
   });
-  const targets = [...groupBy(behind, ({ id }) => design.regionOf(id)).values()].flatMap((here) =>
+  const targets = [...Map.groupBy(behind, ({ id }) => design.regionOf(id)).values()].flatMap((here) =>
     proxyTargets(component, here, design, note, 'one target'),
   );
   const fixed = fixedSharesNote(targets);

@@ -1,11 +1,11 @@
 // The pods that an apply stops, although the edit does not ask for that.
-import { counted, groupBy } from '../../../../base/index.js';
+import { counted } from '../../../../base/index.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import type { EarlierFolder } from './earlier-folder.js';
 import { replicasOf, type AppliedText } from './inventory.js';
 
 export function interruptionsOf(earlier: EarlierFolder, objects: readonly AppliedText[], names: ReadonlyMap<string, string>): PlanNote[] {
-  const byOwner = groupBy(objects, ({ owner }) => owner);
+  const byOwner = Map.groupBy(objects, ({ owner }) => owner);
   return [...names].flatMap(([component, name]) => {
     const before = earlier.objectsOf(component, name);
     const after = byOwner.get(name) ?? [];

@@ -1,5 +1,4 @@
 // The objects that leave an export. `kubectl apply` deletes nothing: workloads keep running, and stores keep data that no program reaches.
-import { groupBy } from '../../../../base/index.js';
 import { kebab, slug } from '../../../../catalogue/plan-parts/names.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import type { PreviousComponent, PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
@@ -53,7 +52,7 @@ export function leftoversOf(earlier: EarlierFolder, current: Current, { acceptLo
   const successorOf = successors(earlier.clusters, current);
   const groups = [
     ...(earlier.kept.lost ?? []).map(readEntry),
-    ...groupBy(earlier.objects, ({ cluster, owner }) => `${cluster} ${owner}`).values(),
+    ...Map.groupBy(earlier.objects, ({ cluster, owner }) => `${cluster} ${owner}`).values(),
   ].flatMap((own): Group | [] => {
     const objects = own.filter((each) => !earlier.announced.has(each.owner) && successorOf(each)?.claim !== each.claim);
     return objects[0] ? { owner: objects[0].owner, cluster: objects[0].cluster, objects } : [];
@@ -93,7 +92,7 @@ export function leftoversOf(earlier: EarlierFolder, current: Current, { acceptLo
 /** Returns a function that finds the current object at the address of an earlier one. */
 function successors(before: readonly string[], { objects, clusters }: Current): (object: Applied) => Applied | undefined {
   const addressOf = ({ namespace, type, name }: Applied): string => `${namespace} ${type} ${name}`;
-  const byAddress = groupBy(objects, addressOf);
+  const byAddress = Map.groupBy(objects, addressOf);
   return (object) => {
     // The only cluster of a folder is the one that the user applies it to, whichever region the design names.
     const isAnywhere = before.join() === object.cluster && !clusters.includes(object.cluster);
@@ -117,7 +116,7 @@ function deletionOf(component: string, objects: readonly Applied[], place: strin
   const plain = objects.filter((each) => !isRelease(each));
   const commands = [
     ...objects.filter(isRelease).map(({ name, namespace }) => `helm uninstall -n ${namespace} ${name}`),
-    ...[...groupBy(plain, ({ namespace }) => namespace)].map(
+    ...[...Map.groupBy(plain, ({ namespace }) => namespace)].map(
       ([namespace, own]) => `kubectl delete -n ${namespace} --ignore-not-found ${own.map(({ type, name }) => `${type}/${name}`).join(' ')}`,
     ),
   ];

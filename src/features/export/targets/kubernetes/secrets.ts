@@ -1,5 +1,4 @@
 // One Secret for each key of `secrets.env`. Kustomize adds the hash of a value to the name, so a change restarts only the pods that read it.
-import { groupBy } from '../../../../base/index.js';
 import { kebab, shorten, slug } from '../../../../catalogue/plan-parts/names.js';
 import { PASSWORDS } from './workload.js';
 
@@ -18,7 +17,7 @@ export function separateSecrets(keys: readonly string[]): { readonly generators:
   return {
     generators: [
       { ...SHARED_SECRET, options: { annotations: { 'config.kubernetes.io/local-config': 'true' } } },
-      ...[...groupBy(keys, secretOf)].map(([name, own]) => ({ name, literals: own.map((key) => `${key}=`) })),
+      ...[...Map.groupBy(keys, secretOf)].map(([name, own]) => ({ name, literals: own.map((key) => `${key}=`) })),
     ],
     replacements: keys.map((key) => ({
       source: { kind: 'Secret', name: PASSWORDS, fieldPath: `data.${key}` },

@@ -1,5 +1,4 @@
 // The inputs for the components that an export only connects to. Each is an object of texts.
-import { groupBy } from '../../../../../base/index.js';
 import { reasonText } from '../../../../../catalogue/aws-plan/border.js';
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
@@ -29,7 +28,7 @@ export function connectionsOf({ regions }: Pick<Plan, 'regions'>): Connection[] 
     ...connected.map((each) => inputFor(each, code)),
   ]);
   // Several regions can call one component.
-  return [...groupBy(all, ({ key }) => key).values()]
+  return [...Map.groupBy(all, ({ key }) => key).values()]
     .flatMap((same) => same.toSorted((a, b) => b.fields.length - a.fields.length).slice(0, 1))
     .filter(({ fields }) => fields.length > 0);
 }
