@@ -213,7 +213,7 @@ export const EDGE_ROWS: readonly Row[] = [
   ),
   row('threat_protection', ['users'], IN_0_1, () =>
     asking(
-      'It moves from the Plus plan of Cognito to Essentials, and loses the threat protection. To keep that, set `threat_protection` in the exported call (CDK: `threatProtection`).',
+      'It moves from the Plus plan of Cognito to Essentials, and loses the threat protection. To keep that, set `threat_protection` in the call of its Terraform module. In the CDK, edit `featurePlan` in `lib/constructs/user-pool.ts`, and add `standardThreatProtectionMode`.',
     ),
   ),
   row('false_alarms', [...PROXIES, 'service', 'function'], ONLY_LISTED, () => ({
