@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type { ExportFile } from '../../../src/features/export/output/files.js';
-import { ALLOW_DESTROY } from '../../../src/features/export/targets/terraform/state/protection.js';
+import { ALLOW_DESTROY } from '../../../src/features/export/targets/terraform/library.js';
 import { UNPROTECTED } from '../../features/export/edits/table.js';
 import { filledIn } from '../terraform/check.js';
 import { ENVIRONMENT, run, writeFiles } from '../terraform/run.js';

@@ -8,17 +8,17 @@ import { pathsIn } from '../../folder/manifest.js';
 import type { ExportFile } from '../../output/files.js';
 import { listUserTemplates } from '../../programs/database-users/template.js';
 import { takeOverFiles } from '../aws-parts/take-over/script.js';
-import { moduleFiles } from './library.js';
+import { ALLOW_DESTROY, moduleFiles, terraformFile } from './library.js';
 import { exposureNotes, replacementNotes } from './notes.js';
 import { terraformReadme } from './readme.js';
 import { buildRoot } from './roles/index.js';
-import { backendFile, localsFile, mainFile, outputsFile, resourceFile, sortCalls, terraformFile } from './root/files.js';
+import { backendFile, localsFile, mainFile, outputsFile, resourceFile, sortCalls } from './root/files.js';
 import { providersOf } from './root/providers.js';
 import { RESOURCE_FILES, type Root } from './root/root.js';
 import { testFile, TESTS } from './root/test-file.js';
 import { Folder } from './state/folder.js';
 import { findMoves, LISTED_MOVES } from './state/moves.js';
-import { ALLOW_DESTROY, findRetained } from './state/protection.js';
+import { findRetained } from './state/protection.js';
 import { listReleasedCalls, listSubnetGroups } from './state/released.js';
 import { relocationsOf } from './state/relocation.js';
 import { findRenames, type Renames } from './state/renames.js';
@@ -71,11 +71,11 @@ export function terraformExport(plan: Plan, sections: string, history: History, 
   const moves = findMoves(root, calls, renames, previous);
   const retired = findRetired(root);
   const { items: removed, retained } = findRetained(root, moves, previous);
-  const replaced = replacedStores(calls, folder, earlier.stores ?? [], stores, decisions);
+  const replaced = replacedStores(root, earlier.stores ?? [], stores, decisions);
   const { items: providerBlocks, providers } = providersOf(root, earlier.providers ?? []);
   const { inputs, hidden } = listVariables(root);
   // The calls ask for their tags when they are printed, so they come before the locals.
-  const main = mainFile(calls);
+  const main = mainFile(root, calls);
   const tests = testFile(root, inputs);
   const printed = [
     ...file('terraform.tf', terraformFile(plan.system === undefined ? [] : providers)),

@@ -3,13 +3,40 @@ import { memoise } from '../../../../base/index.js';
 import { TERRAFORM_ROLES, type TerraformRole } from '../../../../model/terraform-settings.js';
 import type { ExportFile } from '../../output/files.js';
 import { MODULES } from './generated/library.js';
-import { terraformFile } from './root/files.js';
-import { ALLOW_DESTROY } from './state/protection.js';
-import { textOf } from './syntax/blocks.js';
-import { expression, type Expression, type Given } from './syntax/hcl.js';
+import { textOf, topBlock } from './syntax/blocks.js';
+import { expression, nested, object, ref, type Expression, type Given, type Item } from './syntax/hcl.js';
 import { printFile } from './syntax/print.js';
 
 type ModuleName = keyof typeof MODULES;
+
+/** The override file that switches `prevent_destroy` off. Terraform accepts no variable there. */
+export const ALLOW_DESTROY = 'allow_destroy_override.tf';
+
+/** The version of the provider is the one whose schema the tests of the exporter use. */
+export function terraformFile(aliases: readonly string[] = []): Item[] {
+  return [
+    topBlock(
+      'terraform',
+      [],
+      [
+        ['required_version', '>= 1.11'],
+        null,
+        nested('required_providers', [
+          [
+            'aws',
+            object([
+              ['source', 'hashicorp/aws'],
+              ['version', '~> 6.66'],
+              ...(aliases.length > 0
+                ? [['configuration_aliases', aliases.map((each) => ref(`aws.${each.replace(/@.*/, '')}`))] as const]
+                : []),
+            ]),
+          ],
+        ]),
+      ],
+    ),
+  ];
+}
 
 /** The files of some modules, and of the modules that they call. */
 export function moduleFiles(roles: readonly TerraformRole[]): ExportFile[] {

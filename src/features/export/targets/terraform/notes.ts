@@ -2,9 +2,8 @@
 import { listed } from '../../../../base/index.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { TERRAFORM_ROLES, type TerraformSettings } from '../../../../model/terraform-settings.js';
-import type { Call } from './root/call.js';
 import { PROVIDER_INPUTS } from './root/providers.js';
-import type { Root } from './root/root.js';
+import type { ModuleCall, Root } from './root/root.js';
 import type { Input } from './variables/input.js';
 
 /** Names each entry of `expose` that the export does not have. */
@@ -19,7 +18,7 @@ export function exposureNotes({ plan, outputs }: Root, inputs: readonly Input[],
 }
 
 /** Names each replaced role as not judged, and each replacement without effect. */
-export function replacementNotes({ plan, folder }: Root, calls: readonly Call[]): PlanNote[] {
+export function replacementNotes({ plan, folder }: Root, calls: readonly ModuleCall[]): PlanNote[] {
   const byRole = Map.groupBy(calls, ({ role }) => role);
   return TERRAFORM_ROLES.filter((role) => folder.replaces(role)).map((role): PlanNote => {
     const labels = byRole.get(role)?.map(({ label }) => `\`${label}\``);

@@ -5,7 +5,7 @@ import type { TerraformRole } from '../../../../../model/terraform-settings.js';
 import { inputsOf, withoutDefaults } from '../library.js';
 import { mapOf, record, textOf, topBlock, type Fields } from '../syntax/blocks.js';
 import { ref, template, type Expression, type Given, type Item } from '../syntax/hcl.js';
-import type { Root } from './root.js';
+import type { ModuleCall, Root } from './root.js';
 
 interface NameOptions {
   /** The text after the name, such as `.fifo`. */
@@ -15,12 +15,10 @@ interface NameOptions {
 }
 
 /** The call of a module for a component, or without one for a region. It has the inputs that all modules share, and a role passes the others. */
-export class Call {
+export class Call implements ModuleCall {
   readonly label: string;
-  /** Stays the same when the component is renamed. */
   readonly id: string;
   count: Expression | undefined;
-  /** The current one of several resources that differ only in their `lifecycle`, such as `aws_ecs_service.fixed[0]`. */
   variant: string | undefined;
   private readonly inputs: Fields = {};
   private readonly names: [string, Expression][] = [];

@@ -4,34 +4,7 @@ import { homeOf, type Plan } from '../../../../../catalogue/aws-resources/plan.j
 import { TERRAFORM_ROLES } from '../../../../../model/terraform-settings.js';
 import { dependencies, GAP, merged, topBlock } from '../syntax/blocks.js';
 import { block, call, comment, nested, object, ref, template, type Body, type Expression, type Item } from '../syntax/hcl.js';
-import type { Call } from './call.js';
-import { describeOrigin, withProjectTags, type FileName, type Root } from './root.js';
-
-/** The version of the provider is the one whose schema the tests of the exporter use. */
-export function terraformFile(aliases: readonly string[] = []): Item[] {
-  return [
-    topBlock(
-      'terraform',
-      [],
-      [
-        ['required_version', '>= 1.11'],
-        null,
-        nested('required_providers', [
-          [
-            'aws',
-            object([
-              ['source', 'hashicorp/aws'],
-              ['version', '~> 6.66'],
-              ...(aliases.length > 0
-                ? [['configuration_aliases', aliases.map((each) => ref(`aws.${each.replace(/@.*/, '')}`))] as const]
-                : []),
-            ]),
-          ],
-        ]),
-      ],
-    ),
-  ];
-}
+import { describeOrigin, withProjectTags, type FileName, type ModuleCall, type Root } from './root.js';
 
 /** An example backend: an S3 bucket with a lock file. */
 export function backendFile(plan: Plan): Item[] {
@@ -61,25 +34,25 @@ export function backendFile(plan: Plan): Item[] {
 }
 
 /** The calls of each region, in the order of their roles. The firewall of a CDN comes before that of a load balancer, as in a request. */
-export function sortCalls({ calls, plan }: Root): Call[] {
-  const regionOf = ({ region }: Call): number => plan.regions.indexOf(region);
-  const roleOf = ({ role }: Call): number => TERRAFORM_ROLES.indexOf(role);
-  const guardsBalancer = ({ role, region, origin }: Call): number =>
+export function sortCalls({ calls, plan }: Root): ModuleCall[] {
+  const regionOf = ({ region }: ModuleCall): number => plan.regions.indexOf(region);
+  const roleOf = ({ role }: ModuleCall): number => TERRAFORM_ROLES.indexOf(role);
+  const guardsBalancer = ({ role, region, origin }: ModuleCall): number =>
     Number(role === 'firewall' && region.balancers.some((balancer) => balancer.origin === origin));
   return calls.toSorted((a, b) => regionOf(a) - regionOf(b) || roleOf(a) - roleOf(b) || guardsBalancer(a) - guardsBalancer(b));
 }
 
-export function mainFile(calls: readonly Call[]): Item[] {
+export function mainFile(root: Root, calls: readonly ModuleCall[]): Item[] {
   return calls.flatMap((each) => [
     GAP,
     ...(each.origin ? [comment(describeOrigin(each.origin))] : []),
     each.print(),
-    ...chosenNetwork(each),
+    ...chosenNetwork(root, each),
   ]);
 }
 
 /** The local with the outputs of the network that a variable has chosen. */
-function chosenNetwork({ root, region, role, count }: Call): Item[] {
+function chosenNetwork(root: Root, { region, role, count }: ModuleCall): Item[] {
   if (role !== 'existing_network' || !count) return [];
   const chosen = call('one', call('flatten', [root.regional(region, 'network'), root.regional(region, role)]));
   return [GAP, nested('locals', [[root.regionalLabel(region, 'network'), chosen]])];

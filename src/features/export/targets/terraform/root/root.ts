@@ -1,10 +1,10 @@
 import type { Origin } from '../../../../../catalogue/aws-resources/plan-parts.js';
 import { homeOf, type Plan, type RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
+import type { TerraformRole } from '../../../../../model/terraform-settings.js';
 import type { Folder } from '../state/folder.js';
 import { isRegional } from '../state/relocation.js';
 import { GAP, merged, resourceBlock, type Fields } from '../syntax/blocks.js';
 import { call, comment, nested, object, ref, type Body, type Expression, type Given, type Item } from '../syntax/hcl.js';
-import type { Call } from './call.js';
 import { Names, withAttribute } from './names.js';
 
 /** The files for the resources that no module has, in their order. */
@@ -27,11 +27,28 @@ export interface Declared {
   readonly component: string | null;
 }
 
+/** A call after its role has filled it. */
+export interface ModuleCall {
+  /** Stays the same when the component is renamed. */
+  readonly id: string;
+  readonly label: string;
+  /** `module.web`, or with a `count` `module.network[0]`. */
+  readonly address: string;
+  readonly role: TerraformRole;
+  readonly region: RegionPlan;
+  /** Absent for a call that a region has one of. */
+  readonly origin?: Origin | undefined;
+  readonly count: Expression | undefined;
+  /** The current one of several resources that differ only in their `lifecycle`, such as `aws_ecs_service.fixed[0]`. */
+  readonly variant: string | undefined;
+  print(): Item;
+}
+
 /** A store with `prevent_destroy`, or a key. It stays in the account when it leaves the design. */
 export interface Guarded {
   readonly address: string;
   /** For a resource of a module: its call, and its address there with the key of its instance. */
-  readonly instance?: readonly [Call, string];
+  readonly instance?: readonly [ModuleCall, string];
 }
 
 export interface Output {
@@ -51,7 +68,7 @@ export interface Changes {
 
 /** The root module while the roles fill it: calls, outputs, and the few resources outside modules. A local is printed only if it was asked for. */
 export class Root extends Names {
-  readonly calls: Call[] = [];
+  readonly calls: ModuleCall[] = [];
   readonly declared: Declared[] = [];
   readonly guarded: Guarded[] = [];
   readonly outputs: Output[] = [];

@@ -1,7 +1,7 @@
 // The `moved` blocks of the calls: for renames, for variants of a resource, and for the moves that the manifest lists.
 import { declares } from '../library.js';
-import { addressIn, type Call } from '../root/call.js';
-import { addressOf, type Root } from '../root/root.js';
+import { addressIn } from '../root/call.js';
+import { addressOf, type ModuleCall, type Root } from '../root/root.js';
 import { GAP, movedBlock } from '../syntax/blocks.js';
 import type { Item } from '../syntax/hcl.js';
 import type { Folder } from './folder.js';
@@ -24,7 +24,7 @@ export interface Moves {
   readonly kept: readonly string[];
 }
 
-export function findMoves(root: Root, calls: readonly Call[], renames: Renames, retained: readonly string[]): Moves {
+export function findMoves(root: Root, calls: readonly ModuleCall[], renames: Renames, retained: readonly string[]): Moves {
   const { own, kept, owners } = followCalls(calls, root.folder);
   const inRoot = new Set([...root.declared.map((each) => root.current(addressOf(each))), ...renames.sources]);
   const isInModule = (address: string): boolean =>
@@ -53,12 +53,12 @@ export function findMoves(root: Root, calls: readonly Call[], renames: Renames, 
 }
 
 /** The moves of each call from its earlier addresses and variants. `owners` has the call for each of those addresses. */
-function followCalls(calls: readonly Call[], folder: Folder): { own: Move[]; kept: string[]; owners: Map<string, Call> } {
+function followCalls(calls: readonly ModuleCall[], folder: Folder): { own: Move[]; kept: string[]; owners: Map<string, ModuleCall> } {
   const [labels, variants] = [history(folder.entries('labels')), history(folder.entries('variants'))];
   const addresses = new Set(calls.map(({ address }) => address));
   const own: Move[] = [];
   const kept: string[] = [];
-  const owners = new Map<string, Call>();
+  const owners = new Map<string, ModuleCall>();
   for (const each of calls) {
     const { id, address, variant } = each;
     const places = [...(labels.get(id) ?? []).filter((place) => !addresses.has(place) && !owners.has(place)), address];

@@ -3,9 +3,6 @@ import { GAP, removedBlock } from '../syntax/blocks.js';
 import type { Item } from '../syntax/hcl.js';
 import type { Moves } from './moves.js';
 
-/** The override file that switches `prevent_destroy` off. Terraform accepts no variable there. */
-export const ALLOW_DESTROY = 'allow_destroy_override.tf';
-
 /**
  * The blocks of `removed.tf`, and the addresses to retain in later exports. `prevent_destroy` disappears with its resource, so a `removed` block takes
  * its place when a store leaves the design.

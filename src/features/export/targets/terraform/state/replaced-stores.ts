@@ -2,21 +2,22 @@ import type { ExportedStore } from '../../../../../catalogue/plan-parts/exported
 import type { DataLoss } from '../../../edits/data-loss.js';
 import type { Decisions } from '../../../edits/decisions.js';
 import { findReplacedCode, markCode, wordsOf, type CodeMark } from '../../../edits/replaced-code.js';
-import type { Call } from '../root/call.js';
-import type { Folder } from './folder.js';
+import { sortCalls } from '../root/files.js';
+import type { ModuleCall, Root } from '../root/root.js';
 
 /** The stores that another module can destroy, and the entries for the next manifest. */
 export function replacedStores(
-  calls: readonly Call[],
-  folder: Folder,
+  root: Root,
   before: readonly ExportedStore[],
   after: readonly ExportedStore[],
   decisions: Decisions,
 ): { losses: DataLoss[]; kept: string[] } {
+  const { folder } = root;
+  const calls = sortCalls(root);
   const deployed = new Map(folder.entries('store').map(([key, sources = '', majors]) => [key, { sources, majors }]));
   const { modules } = folder;
   const markOf = (key: string): CodeMark | undefined =>
-    markCode(calls.filter((each) => modules[each.role] && carries(each, key)).flatMap(({ role }) => modules[role] ?? []));
+    markCode(calls.filter((each) => modules[each.role] && carries(root, each, key)).flatMap(({ role }) => modules[role] ?? []));
   const { components, marks } = findReplacedCode({ before, after, deployedMarkOf: (key) => deployed.get(key), markOf }, decisions);
   return {
     losses: components.map((component) => ({ component, ...LOSS })),
@@ -32,7 +33,7 @@ const LOSS = {
 };
 
 /** Other keys, subnets or subnet groups replace the stores that use them. */
-function carries({ role, id, region, root }: Call, key: string): boolean {
+function carries(root: Root, { role, id, region }: ModuleCall, key: string): boolean {
   if (role === 'network') return root.groups.has(key);
   if (role === 'database_group') return region.databases.some(({ origin }) => origin.key === key);
   return role === 'shared' || id === key;
