@@ -103,6 +103,13 @@ if (has(TERRAFORM)) {
     expect((await checkTerraform(files)).test.stdout).toContain('1 passed');
   });
 
+  test('a value for a variable that is not exposed stops the plan, and names its setting', async () => {
+    const { files } = await exported('message_queue jobs { engine: sqs }');
+    const { validate, plan } = await checkTerraform([...files, { path: 'own.auto.tfvars', text: 'log_retention_days = 90\n' }], 'plan');
+    expect([validate.valid, plan.code]).toEqual([true, 1]);
+    expect(plan.stdout).toContain('Add log_retention_days to terraform.expose');
+  });
+
   // This folder gets moves of calls and within calls, so Terraform plans it in CI too.
   test('edits and renames keep the resources', async () => {
     const first = await exported(BEFORE);

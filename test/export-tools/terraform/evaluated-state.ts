@@ -30,7 +30,9 @@ export function evaluatedState(files: readonly ExportFile[], earlier: ReadonlyMa
     (instance) => applied(instance, earlier.get(instance.address) ?? {}),
     Infinity,
   );
-  const root = new ModuleInstance(files.map(withoutFormatG), inputsIn(files), (instance, name) => resourceOf(instance).values[name]);
+  // That file only rejects values, as `checkInputs` does.
+  const used = files.filter(({ path }) => path !== 'unexposed.tf');
+  const root = new ModuleInstance(used.map(withoutFormatG), inputsIn(files), (instance, name) => resourceOf(instance).values[name]);
   root.checkInputs(files.filter(hasValues).flatMap(namesIn));
   const resources = root.resources().map((instance) => resourceOf(instance));
   return { resources: resources.sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1)), output: (name) => root.output(name) };
