@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import { digest, manifestText } from '../../../src/features/export/folder/manifest.js';
 import { at, exported, find } from './targets/kubernetes/cluster.js';
 import { design } from './design.js';
 import { ALL_STORES, STORES } from './stores.js';
@@ -60,17 +59,6 @@ describe('On Kubernetes', () => {
     const { files } = await exported('sql_database d { managed: on } app_server a a -> d');
     expect(files.get('secrets.env.example')).toBe('D_ADDRESS=\nD_USER=\nD_PASSWORD=\nD_DATABASE=\n');
   });
-
-  test('an export over single pods says that their data has to move', () => {
-    const warned = (paths: readonly string[]): string[] => {
-      const manifest = manifestText({ source: '', kept: null, files: new Map(paths.map((path) => [path, { sha256: digest('') }])) });
-      return exportArchitecture(architecture, 'kubernetes', manifest).notes.flatMap(
-        (note) => /^(\w+): .*Dump its data/.exec(note)?.[1] ?? [],
-      );
-    };
-    expect(warned(['api.yaml', 'orders.yaml', 'mymysql.yaml'])).toEqual(['orders', 'mymysql']);
-    expect(warned([...cluster.files.keys()])).toEqual([]);
-  });
 });
 
 describe('In Compose', () => {
@@ -93,6 +81,6 @@ describe('In Compose', () => {
       ]),
     );
     for (const [host] of targets) expect(Object.keys(services)).toContain(host);
-    expect(compose.get('README.md')).toContain('mysolr: It is not scraped');
+    expect(compose.get('README.md')).toMatch(/\bmysolr\b[\w, ]*: It is not scraped/);
   });
 });

@@ -48,11 +48,8 @@ const names = (exported: Exported): string[] =>
   built(exported)
     .text()
     .match(/^ {2}(?:name|name_prefix|bucket_prefix|identifier|replication_group_id|cidr_block) += .*$/gm) ?? [];
-/** The moves of components. The network has one in each folder. */
 const moves = (exported: Exported): string[] =>
-  [...textOf(exported, 'moved.tf').matchAll(/from = (?!module\.network\n)(\S+)\n {2}to {3}= (\S+)/g)].map(
-    ([, from, to]) => `${from} -> ${to}`,
-  );
+  [...textOf(exported, 'moved.tf').matchAll(/from = (\S+)\n {2}to {3}= (\S+)/g)].map(([, from, to]) => `${from} -> ${to}`);
 
 test.each(EXPORTED)('A renamed architecture keeps its names on AWS, with a note: %s', async (target) => {
   const named = (name: string): string => `architecture ${name}\n${stores()}`;

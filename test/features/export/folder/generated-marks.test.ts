@@ -27,7 +27,7 @@ describe.each([
     const { exported } = await exportOver(files, await design(SHOP), tool);
     const library = exported.files.flatMap((file) => (file.isLibrary ? file.path : []));
     expect(library.length).toBeGreaterThan(10);
-    expect(folded(files).sort()).toEqual([...library, '.spandrel.json'].sort());
+    expect(folded(files).sort()).toEqual([...library, ...(tool === 'terraform' ? ['unexposed.tf'] : []), '.spandrel.json'].sort());
   });
 
   test('folds no file of its owner beside the library', async () => {

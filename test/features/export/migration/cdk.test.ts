@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { draftOf } from '../../../../src/features/export/index.js';
 import { exportOver, recordOf } from '../../../compatibility/upgrades/folders.js';
 import { design } from '../design.js';
-import { manifestOf } from '../edits/rounds.js';
+import { manifestOf } from '../manifest.js';
 
 async function flatProject() {
   const record = recordOf('portal/0.2');

@@ -25,7 +25,7 @@ describe.each(['terraform', 'cdk'] as const)('In %s', (target) => {
 
   test('a reference to a database without a copy is a gap of the standby', async () => {
     const architecture = await standby('warm_standby', 'aurora_postgres');
-    const { plan } = draftOf(architecture, target);
+    const { plan } = draftOf(architecture, target, null);
     expect(plan!.regions.map(({ services }) => services[0]!.program.derived?.length)).toEqual([1, 0]);
     expect(gapsOf(architecture, plan!).map(({ cause }) => cause)).toContain('the export leaves out `west.db`');
   });

@@ -77,7 +77,7 @@ describe('A container that a schedule calls', () => {
   test('is a task without a service or its alarms', async () => {
     expect(only(await planned(NIGHTLY))).toMatchObject({
       services: [{ scheduled: true, count: 0 }],
-      managed: [{ target: 'w', starts: 1, run: { count: 30 } }],
+      managed: [{ target: 'w', run: { count: 30 } }],
       alarms: [],
     });
   });

@@ -82,12 +82,11 @@ describe('A deployment after the takeover', () => {
   });
 });
 
-test('an own take-over.sh stays', async () => {
+test('an own take-over.sh stays, as a conflict', async () => {
   const files = new Map([['take-over.sh', '#!/bin/sh\necho mine\n']]);
-  await exportOver(files, await design(SQL), 'terraform');
+  const { isWritten, comparison } = await exportOver(files, await design(SQL), 'terraform');
+  expect([isWritten, comparison.conflicts]).toMatchObject([false, [{ path: 'take-over.sh' }]]);
   expect(files.get('take-over.sh')).toContain('mine');
-  expect(files.get('spandrel_take-over.sh')).toContain('Usage: sh spandrel_take-over.sh');
-  expect(files.get('README.md')).toContain('sh spandrel_take-over.sh west prod');
 });
 
 /** The answers to commands that contain a text. Null fails, and a triple has the answers before and after another command. */

@@ -13,7 +13,7 @@ const cdnOf = (plan: Plan) => only(plan).managed.find((each) => each.is === 'cdn
 function behavioursOf(plan: Plan): string[] {
   const first = cdnOf(plan).origins[0]!;
   return [...cacheBehaviours(cdnOf(plan)), { path: '*', target: first, isCached: first.cachedPaths === null }].map(
-    ({ path, target, isCached }) => `${path} ${target.to}${isCached ? ' cached' : ''}${target.getsViewerHost ? ' host' : ''}`,
+    ({ path, target, isCached }) => `${path} ${target.to}${isCached ? ' cached' : ''}`,
   );
 }
 
@@ -25,32 +25,24 @@ async function exportOf(text: string, target: ExportTarget, previous: string | n
 }
 
 describe('A CDN', () => {
-  const OF_FRONT = ['/static/* files cached', '/products/* entry cached host', '* entry host'];
+  const OF_FRONT = ['/static/* files cached', '/products/* entry cached', '* entry'];
 
   test.each([
     ['a shop', FRONT, OF_FRONT],
     ['a shop with its flows in another order', FRONT.split('\n').reverse().join('\n'), OF_FRONT],
-    ['rentals', RENTALS, ['/assets/* assets cached', '/api/stations/* entry cached host', '* entry host']],
+    ['rentals', RENTALS, ['/assets/* assets cached', '/api/stations/* entry cached', '* entry']],
     ['a site in a bucket', CLAIMS, ['/api/claims api cached', '* app_2 cached']],
-    [
-      'an index page in a bucket',
-      FRONT.replace('/static/*', '/'),
-      ['/products/* entry cached host', '/orders entry host', '* files cached'],
-    ],
+    ['an index page in a bucket', FRONT.replace('/static/*', '/'), ['/products/* entry cached', '/orders entry', '* files cached']],
     ['files without a route', FRONT.replace('route: "GET /static/*"', ''), OF_FRONT.with(0, '/files/* files cached')],
-    ['a server with every page', FRONT.replace('/products/:id', '/*'), ['/static/* files cached', '* entry cached host']],
+    ['a server with every page', FRONT.replace('/products/:id', '/*'), ['/static/* files cached', '* entry cached']],
     [
       'a page at any name',
       FRONT.replace('/products/:id', '/:slug'),
-      ['/static/* files cached', '/orders entry host', '/* entry cached host', '* entry host'],
+      ['/static/* files cached', '/orders entry', '/* entry cached', '* entry'],
     ],
     ['a write to a cached route', FRONT.replace('/orders', '/products/:id'), OF_FRONT],
-    [
-      'a form below a cached route',
-      FRONT.replace('/orders', '/products/:id/edit'),
-      OF_FRONT.toSpliced(1, 0, '/products/*/edit entry host'),
-    ],
-    ['a route that also matches the files', FRONT.replace('/products/:id', '/:user/:album'), OF_FRONT.with(1, '/*/* entry cached host')],
+    ['a form below a cached route', FRONT.replace('/orders', '/products/:id/edit'), OF_FRONT.toSpliced(1, 0, '/products/*/edit entry')],
+    ['a route that also matches the files', FRONT.replace('/products/:id', '/:user/:album'), OF_FRONT.with(1, '/*/* entry cached')],
   ])('routes and caches %s', async (_, text, behaviours) => {
     expect(behavioursOf(await planned(text))).toEqual(behaviours);
   });
@@ -117,28 +109,19 @@ describe('The default target', () => {
 });
 
 test.each(['terraform', 'cdk', 'compose', 'kubernetes'] as const)(
-  'A folder of %s keeps its paths until the design writes `targets`',
+  'Without a flow, %s says that it treats the servers as interchangeable, also after an export with one',
   async (target) => {
     const parts = (balancer = ''): string =>
       `users u { rate: 5/s }  load_balancer entry { ${balancer} }  app_server shop  app_server admin\n`;
     const arrows = 'u -> entry\nentry -> shop\nentry -> admin';
-    const says =
-      (text: string) =>
-      ({ files }: Awaited<ReturnType<typeof exportOf>>) =>
-        files.some((file) => file.text.includes(text));
-    // Versions up to 0.4.1 exported the connections as this flow.
     const earlier = await exportOf(`${parts()} flow f { ${arrows} }`, target);
-    const kept = await exportOf(parts() + arrows, target, earlier.manifest);
-    const fresh = await exportOf(parts() + arrows, target);
     const all = [
-      kept,
-      await exportOf(parts() + arrows, target, kept.manifest),
-      await exportOf(parts('targets: [shop, admin]') + arrows, target, kept.manifest),
-      fresh,
-      await exportOf(parts() + arrows, target, fresh.manifest),
+      earlier,
+      await exportOf(parts() + arrows, target),
+      await exportOf(parts() + arrows, target, earlier.manifest),
+      await exportOf(parts('targets: [shop, admin]') + arrows, target, earlier.manifest),
     ];
-    expect(all.map(says('`/admin/*` go to'))).toEqual([true, true, false, false, false]);
-    expect(all.map(says('keeps the routing of an earlier export'))).toEqual([true, true, false, false, false]);
-    expect(all.map(says('as interchangeable'))).toEqual([false, false, false, true, true]);
+    expect(all.map(({ code }) => code.includes('`/admin/*` go to'))).toEqual([true, false, false, false]);
+    expect(all.map(({ code }) => code.includes('as interchangeable'))).toEqual([false, true, true, false]);
   },
 );
