@@ -67,6 +67,17 @@ test('equal warnings are one line with their components, on the console and in t
   expect(readme.match(/^.*can write only to/gm)).toEqual(['| `a`, `b`, `c` | Its container can write only to']);
 });
 
+test('equal reasons of a refusal are one line, and so are the exposures after their acceptance', async () => {
+  const site = (at: number): string =>
+    `users u${at} { rate: 1/s } api_gateway g${at} { authentication: session } app_server s${at} u${at} -> g${at} -> s${at}`;
+  const { spandrel } = workspace({ 'a.arch': times(2, site) });
+  expect((await spandrel('export kubernetes a.arch -o out')).err).toMatch(
+    /^✗ g0, g1: `authentication: session` is not exported.*\nNothing/,
+  );
+  const { err } = await spandrel('export kubernetes a.arch -o out --no-simulate --accept-missing g0,g1');
+  expect(err).toMatch(/^warning: `g0` and `g1`: `authentication: session` is not exported.* This is accepted\.\n/);
+});
+
 test('warnings that differ only in the names of variables are one line, and the README has each', async () => {
   const pair = (at: number): string => `function f${at} { handler: "a.b"  runtime: "nodejs24.x" } object_storage s${at} f${at} -> s${at}`;
   const { spandrel, cwd } = workspace({ 'a.arch': times(3, pair) });

@@ -21,20 +21,23 @@ interface WithConsequences {
   readonly consequences?: readonly Consequence[];
 }
 
-/** Joins the consequences that restate equal notes of several components. */
+/** The message of a consequence that restates a note of some components. */
+export function restateNote(components: readonly string[], message: string, isAccepted: boolean): string {
+  const names = listed([...new Set(components)].map((id) => `\`${id}\``));
+  return `${names}: ${message}${isAccepted ? ' This is accepted.' : ''}`;
+}
+
+/** Joins the consequences that restate equal warnings of several components. */
 export function joinConsequences(all: readonly Consequence[]): Consequence[] {
-  const parts = all.map((consequence) => {
-    const [note] = consequence.restates ?? [];
-    const start = `\`${note?.component ?? ''}\`: `;
-    const isNamed = note !== undefined && consequence.message.startsWith(start);
-    return { consequence, name: isNamed ? start.slice(0, -2) : '', rest: consequence.message.slice(isNamed ? start.length : 0) };
-  });
-  const groups = Map.groupBy(parts, ({ consequence: { harm, isBlocking }, name, rest }) => [harm, isBlocking, name === '', rest].join());
+  const groups = Map.groupBy(all, (each) =>
+    each.cause?.type === 'warning' ? [each.harm, each.isBlocking, each.cause.note.message].join() : each,
+  );
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
-    if (!first || first.name === '') return first?.consequence ?? [];
-    const message = `${listed([...new Set(group.map(({ name }) => name))])}: ${first.rest}`;
-    return { ...first.consequence, message, restates: group.flatMap(({ consequence }) => consequence.restates ?? []) };
+    if (first?.cause?.type !== 'warning') return group;
+    const restates = group.flatMap((each) => each.restates ?? []);
+    const components = restates.map(({ component }) => component);
+    return { ...first, restates, message: restateNote(components, first.cause.note.message, !first.isBlocking) };
   });
 }
 

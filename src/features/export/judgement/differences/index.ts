@@ -8,11 +8,11 @@ import type { Draft, Exported } from '../draft.js';
 import { fittingCount } from '../../readme/first-screen.js';
 import { markdownSentence, table } from '../../output/markdown.js';
 import { differencesSection, FIRST_DEPLOYMENT, folderSection, upgradeSection } from '../../readme/readme-parts.js';
-import { ACCEPTED, describeMissing, protectionSection, uncheckedNotes } from './missing-protections.js';
+import { describeMissing, protectionSection, uncheckedNotes } from './missing-protections.js';
 import type { AsDeployed } from './as-deployed.js';
 import { brokenFlows } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
-import { joinConsequences, type Consequence } from './consequence.js';
+import { joinConsequences, restateNote, type Consequence } from './consequence.js';
 import { byHarm } from './ranking.js';
 import type { UnusedValues, Stated } from './unused-values.js';
 import { requiredSteps } from './manual-steps.js';
@@ -63,7 +63,7 @@ export function withDifferences(design: Architecture, draft: Draft, judgement?: 
       about: subjectOf(note),
       harm: note.harm ?? (note.hazard?.type === 'exposure' ? 'exposure' : 'outage'),
       cause: { type: 'warning', note },
-      message: `\`${note.component}\`: ${note.message}${isAccepted(note) ? ` ${ACCEPTED}` : ''}`,
+      message: restateNote([note.component], note.message, isAccepted(note)),
       restates: [{ component: note.component, message: note.message }],
       isBlocking: !isAccepted(note),
     })),

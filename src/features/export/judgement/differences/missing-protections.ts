@@ -1,6 +1,6 @@
 import { listed } from '../../../../base/index.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
-import type { Consequence } from './consequence.js';
+import { restateNote, type Consequence } from './consequence.js';
 import { markdownSentence, table } from '../../output/markdown.js';
 import type { CoveredProtection } from '../../protections/stated.js';
 
@@ -10,8 +10,6 @@ const PROVIDERS = {
   program: 'Your program',
   operator: 'Its operator, outside this export',
 } as const;
-
-export const ACCEPTED = 'This is accepted.';
 
 const namesOf = (all: readonly CoveredProtection[]): string => listed([...new Set(all.map(({ component }) => `\`${component.id}\``))]);
 
@@ -30,7 +28,11 @@ export function describeMissing(protections: readonly CoveredProtection[], isAcc
       about: 'protection',
       harm,
       cause: { type: 'protection', components: all.map(({ component }) => component.id), name, property },
-      message: `${namesOf(all)}: ${note.message}${isBlocking ? '' : ` ${ACCEPTED}`}`,
+      message: restateNote(
+        all.map(({ component }) => component.id),
+        note.message,
+        !isBlocking,
+      ),
       restates: all.map((each) => each.note),
       isBlocking,
     };

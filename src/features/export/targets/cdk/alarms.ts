@@ -130,7 +130,7 @@ function conditionOf(region: RegionPlan, alarm: AlarmPlan): Code {
     ['periods', periods === 5 ? undefined : periods],
     ['seconds', periodSeconds === 60 ? undefined : periodSeconds],
     ['firesWithoutData', withoutData === 'breaching' || undefined],
-    ['keepsStateWithoutData', (withoutData && withoutData !== 'breaching') || undefined],
+    ['keepsStateWithoutData', withoutData === 'ignore' || undefined],
   ]);
 }
 
