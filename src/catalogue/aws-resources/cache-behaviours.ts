@@ -24,9 +24,6 @@ interface Pattern extends Pick<CacheBehaviour, 'path' | 'target' | 'isCached'> {
   readonly match: RequestMatch | null;
 }
 
-/** The status codes that CloudFront caches for 10 s with any default TTL (docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/HTTPStatusCodes.html). */
-export const CACHED_ERRORS = [404, 414, 500, 501, 502, 503, 504];
-
 /** The behaviours of a distribution in their order, with the default one last. */
 export function allBehaviours(plan: Distribution): CacheBehaviour[] {
   const patterns = [
