@@ -7,12 +7,12 @@ export interface CsvRecord {
   readonly line: number;
   /** The offset in the text after its line end. */
   readonly end: number;
-  /** True when a quote that does not enclose a cell has joined several lines. */
+  /** True when a quote that does not enclose a cell has joined several lines, or a space before a quote has split a cell. */
   readonly isBroken: boolean;
 }
 
 /** Continues a sentence about the line of a broken record. */
-export const BROKEN_QUOTE = 'a cell starts with a quote and does not end with one; close the quote or remove it';
+export const BROKEN_QUOTE = 'a cell starts with a quote and does not end with one; close the quote, or remove it or the space before it';
 
 /** Passes on each record of a text whose lines end with LF. Lines that start with `comments` are left out. */
 export function splitCsv(text: string, separator: string, onRecord: (record: CsvRecord) => void, comments?: string): void {
@@ -28,11 +28,17 @@ export function splitCsv(text: string, separator: string, onRecord: (record: Csv
       const end = meta.cursor + skipped;
       const lines = countLineEnds(text, start, end - 1) + 1;
       const ownLines = lines === 1 ? 1 : cells.join().split('\n').length - (isOpenAtEnd(errors, text) ? 1 : 0);
+      const isSplit = cells.some((cell) => opensLateQuote(cell) && text.slice(start, end).includes(separator + cell + separator));
       nextLine += lines;
       start = end;
-      onRecord({ cells, line: nextLine - ownLines, end, isBroken: errors.length > 0 && ownLines > 1 });
+      onRecord({ cells, line: nextLine - ownLines, end, isBroken: (errors.length > 0 && ownLines > 1) || isSplit });
     },
   });
+}
+
+/** A quote after a space encloses nothing, so a separator in its cell would move the later columns. */
+function opensLateQuote(cell: string): boolean {
+  return cell.startsWith(' ') && /^ +"[^"]*$/.test(cell);
 }
 
 /** True when the last cell contains the final line end of the text. */

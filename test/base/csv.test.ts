@@ -31,6 +31,13 @@ test.each(['a\n"b\nc', 'a\n"b\nc\n', 'a\n"b" c\n"d"'])('a quote that swallows la
   ]);
 });
 
+test('a cell that a space before its quote has split is marked', () => {
+  expect(split('a, "1,200", 12\nb, "300", 14')).toEqual([
+    [1, 'broken'],
+    [2, ['b', ' "300"', ' 14']],
+  ]);
+});
+
 test('a stream gives the same records wherever it is cut, with each line end', async () => {
   const cell = fc.array(fc.constantFrom('a', ' ', '"', ',', '\n', '\uFEFF'), { maxLength: 4 }).map((signs) => signs.join(''));
   const rows = fc.array(fc.tuple(fc.constantFrom('x', '\uFEFFx'), cell, cell), { minLength: 1, maxLength: 4 });

@@ -91,7 +91,10 @@ test.each([
 
 test.each([
   ['label,time_ms\n"a\nb",4\nc,slow\n', ', line 4: expected a duration, found `slow`'],
-  ['time_ms,item\n6,"open\n7,"closed"\n', ', line 2: a cell starts with a quote and does not end with one; close the quote or remove it'],
+  [
+    'time_ms,item\n6,"open\n7,"closed"\n',
+    ', line 2: a cell starts with a quote and does not end with one; close the quote, or remove it or the space before it',
+  ],
   ['time_ms\n# May\n4\n#N/A\n', ', line 4: expected a duration, found `#N/A`'],
   ['label,time_ms\na,4\nb\n', ', line 3: the line ends before the column with the duration'],
   ['label,time_ms\na,4\nb,,5\n', ', line 3: expected a duration, found an empty cell'],
