@@ -46,7 +46,7 @@ async function upgrade(record: string, name: FolderName) {
 
 function expectNothingLost(changes: readonly Change[], edited: readonly (typeof EDITED)[number][]): void {
   expect(changes.filter(({ type }) => holdsData(type)).length).toBeGreaterThan(5);
-  expect(listLostStores(changes)).toEqual([]);
+  expect(listLostStores(changes), summarise(changes)).toEqual([]);
   const added = changes.filter(({ address }) => ['aws_sns_topic.audit', 'aws_sqs_queue.own'].includes(address));
   expect(added.map(({ change }) => change.actions.join())).toEqual(['no-op', 'no-op']);
   expect(edited.length).toBeGreaterThan(1);

@@ -25,7 +25,7 @@ export interface AttachedProvider {
 }
 
 /** Decides whether a change of an argument replaces its resource. The schema does not say that. */
-export type ForcesReplacement = (type: string, argument: string) => boolean;
+export type ForcesReplacement = (type: string, argument: string, before: unknown) => boolean;
 
 /**
  * Starts the provider in this process. Its schema has only what `text` uses, because Terraform reads the schema with every command, and converts
@@ -98,7 +98,7 @@ function methodsOf(schema: Used, forces: ForcesReplacement | undefined): Record<
     PlanResourceChange: ({ type_name, prior_state, proposed_new_state }) => ({
       requires_replace: forces
         ? changedArguments(read(prior_state), read(proposed_new_state))
-            .filter((name) => forces(type_name, name))
+            .filter((name) => forces(type_name, name, read(prior_state)?.[name]))
             .map((name) => ({ steps: [{ attribute_name: name }] }))
         : [],
       planned_state: write(planned(type_name, plan(resource(type_name), read(proposed_new_state)))),
@@ -119,8 +119,9 @@ function methodsOf(schema: Used, forces: ForcesReplacement | undefined): Record<
   };
 }
 
+/** A state has no write-only argument. */
 function changedArguments(before: Values | null, after: Values | null): string[] {
-  return before && after ? Object.keys(after).filter((name) => !isDeepStrictEqual(before[name], after[name])) : [];
+  return before && after ? Object.keys(after).filter((name) => !name.endsWith('_wo') && !isDeepStrictEqual(before[name], after[name])) : [];
 }
 
 function found(blocks: Record<string, Block>, type: string): Block {

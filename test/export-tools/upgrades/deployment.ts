@@ -36,11 +36,26 @@ export function holdsData(type: string): boolean {
 }
 
 /** The arguments of stores that an upgrade changes, and that the real provider updates in place. */
-const IN_PLACE = /^(?:tags|tags_all|description|policy)$/;
+const IN_PLACE = [
+  'tags',
+  'tags_all',
+  'description',
+  'policy',
+  'apply_immediately',
+  'allow_major_version_upgrade',
+  'admin_create_user_config',
+  'user_pool_add_ons',
+  'user_pool_tier',
+  'max_message_size',
+  'redrive_policy',
+  'visibility_timeout_seconds',
+];
 
 /** The stand-in replaces a store for any other change, and another resource for a new name. */
-function forcesReplacement(type: string, argument: string): boolean {
-  return holdsData(type) ? !IN_PLACE.test(argument) : ['name', 'name_prefix', 'vpc_id', 'cidr_block'].includes(argument);
+function forcesReplacement(type: string, argument: string, before: unknown): boolean {
+  // The stand-in invents the region of a resource that states none.
+  if (argument === 'region' && String(before).startsWith(type)) return false;
+  return holdsData(type) ? !IN_PLACE.includes(argument) : ['name', 'name_prefix', 'vpc_id', 'cidr_block'].includes(argument);
 }
 
 let relay: Promise<Relay> | undefined;
