@@ -23,7 +23,7 @@ const UPDATED_IN_PLACE: Readonly<Record<string, readonly string[]>> = {
 /** Early releases built a read replica and a WAF that their designs lack. The migration names each, with the edit that keeps it. */
 const DROPPED = [
   { id: /PrimaryReplica1/, step: /read replicas fall from 1 to 0\. To keep it, write `replication_factor: 3`/ },
-  { id: /-edge\/LogsKey/, step: /loses the managed rules of AWS WAF[^]*`…-edge` in us-east-1 leaves the app/ },
+  { id: /-edge\/LogsKey/, step: /loses the managed rules of AWS WAF[\s\S]*`…-edge` in us-east-1 leaves the app/ },
 ];
 
 /** Any other property counts as a replacement, of its resource and of those that refer to it. */

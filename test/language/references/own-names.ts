@@ -10,7 +10,7 @@ import { randomDesign } from '../../accuracy/engines/random-design.js';
 const { kinds: KINDS } = await standardCatalogue(LIBRARY);
 
 export function wordsIn(text: string): Set<string> {
-  return new Set(text.match(/\b[A-Za-z]\w*/g));
+  return new Set(text.match(/\b[a-z]\w*/gi));
 }
 
 export const KEYWORDS = [...GrammarUtils.getAllReachableRules(services.Grammar, false)]

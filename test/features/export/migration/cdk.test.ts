@@ -21,7 +21,7 @@ test('a flat project gets the calls, and keeps an edit of code that stays', asyn
   const { exported, isWritten } = await exportOver(files, architecture, 'cdk');
   expect(isWritten).toBe(true);
   expect(files.get('lib/app-stack.ts')).toContain('new LoadBalancer(');
-  expect(files.get('lib/data-stack.ts')).toMatch(/Ask the data team first[^]*databaseBasics\(/);
+  expect(files.get('lib/data-stack.ts')).toMatch(/Ask the data team first[\s\S]*databaseBasics\(/);
   expect(exported.warnings.filter(({ message }) => message.startsWith('The stacks now call constructs'))).toHaveLength(1);
 });
 

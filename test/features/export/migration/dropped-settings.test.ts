@@ -37,7 +37,7 @@ describe('A setting that the language can state', () => {
     [
       '`payload_format: v2` in `door`, at design.arch:2',
       api('api_type: rest'),
-      /^(?![^]*payloadFormat)/,
+      /^(?![\s\S]*payloadFormat)/,
       { release: '0.5' },
       copied('door.payload_format=v2'),
     ],
@@ -65,7 +65,7 @@ describe('A setting that the language can state', () => {
       { release: '0.2', built: [/(?<=visibility: Duration.seconds\()\d+/, '180'] },
       copied('jobs.visibility_timeout=180'),
     ],
-    ['`{ envelope: on }`', UPLOADS, /^(?![^]*Records)/, { release: '0.5' }, copied('files.events=eventbridge')],
+    ['`{ envelope: on }`', UPLOADS, /^(?![\s\S]*Records)/, { release: '0.5' }, copied('files.events=eventbridge')],
     [
       '`replication_factor: 3`',
       'sql_database db { replicas: 1 }',

@@ -74,7 +74,7 @@ test('An edit of a moving resource is a conflict of only that block, and an own 
 
 test.each([
   ['a comment in it', (text: string) => text.replace(/resource "aws_s3_bucket_logging".*\n/, '$&  # checkov:skip=CKV_AWS_18\n')],
-  ['its deletion', (text: string) => text.replace(/^resource "aws_s3_bucket_logging"[\s\S]*?^\}\n/m, '')],
+  ['its deletion', (text: string) => text.replace(/^resource "aws_s3_bucket_logging"[\s\S]+?^\}\n/m, '')],
 ])('A moving resource with %s is a conflict', async (_, edit) => {
   const folder = await storedFolder('0.6', 'flat');
   folder.files.set('storage.tf', edit(folder.old.get('storage.tf')!));
