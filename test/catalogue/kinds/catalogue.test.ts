@@ -56,13 +56,15 @@ describe.each(concrete.map((kind) => [kind.name, kind] as const))('%s', (name, k
     expect([
       ...unexplained.map(
         (each) =>
-          `\`${each}\` changes neither the metrics nor the export: use it in ${folder}/behaviour.ts or aws.ts, add the properties that it depends on to test/catalogue/kinds/companion-properties.ts, or give the reason in test/catalogue/kinds/descriptive-properties.ts`,
+          `\`${each}\` changes neither the metrics nor the export: use it in ${folder}/behaviour.ts or aws.ts, add the properties that it depends on to test/catalogue/kinds/companion-properties.ts, or give the reason in DESCRIPTIVE_PROPERTIES of test/catalogue/kinds/descriptive-properties.ts`,
       ),
       ...onlyExported.map(
         (each) =>
-          `\`${each}\` changes no metric: add it to the ignored-properties.ts of its kind, or give the reason in test/catalogue/kinds/descriptive-properties.ts`,
+          `\`${each}\` changes no metric: add it to the ignored-properties.ts of its kind, or give the reason in WITHOUT_FINDING of test/catalogue/kinds/descriptive-properties.ts`,
       ),
-      ...outdated.map((each) => `\`${each}\` has an effect: remove it from test/catalogue/kinds/descriptive-properties.ts`),
+      ...outdated.map(
+        (each) => `\`${each}\` has an effect: remove it from DESCRIPTIVE_PROPERTIES of test/catalogue/kinds/descriptive-properties.ts`,
+      ),
       ...unsaid.map((each) => `\`${each}\` has no effect, and no note says so: add it to \`descriptive\` in ${folder}/index.ts`),
     ]).toEqual([]);
   });
