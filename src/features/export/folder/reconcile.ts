@@ -83,7 +83,7 @@ export function reconcile(
     if (!isSafePath(path)) throw new Error(`an export may not write to ${JSON.stringify(path)}`);
     const present = current.get(path);
     const earlier = last.files.get(path);
-    const { text, conflict } = force || present === undefined ? { text: file.text } : update(file, present, earlier);
+    const { text, conflict } = force || present === undefined ? { text: file.text } : update(file, present, earlier, kept?.calls);
     if (conflict && !(markers && isMergeable(conflict))) {
       conflicts.push(conflict);
       continue;
@@ -134,6 +134,7 @@ function update(
   { path, text }: ExportFile,
   present: string,
   last: WrittenFile | undefined,
+  calls: readonly string[] | undefined,
 ): { readonly text: string; readonly conflict?: Conflict } {
   const refused = (cause: Conflict['cause']): ReturnType<typeof update> => ({ text, conflict: { path, cause, overlaps: [] } });
   const hash = digest(present);
@@ -143,7 +144,7 @@ function update(
   if (hasMarkers(present)) return refused('markers');
   if (last.sha256 === digest(text)) return { text: present };
   const base = last.text ?? unstoredBase(last, present, text);
-  const { text: combined, overlaps } = (isHcl(path) ? mergeHcl : merge)(base, present, text);
+  const { text: combined, overlaps } = isHcl(path) ? mergeHcl(base, present, text, calls) : merge(base, present, text);
   if (overlaps.length === 0) return { text: combined };
   return { text: combined, conflict: { path, cause: base === null ? 'no base' : 'overlap', overlaps } };
 }

@@ -66,6 +66,8 @@ test('An edit of a moving resource is a conflict of only that block, and an own 
   expect([conflict!.path, conflict!.overlaps.length, others]).toEqual(['data.tf', 1, []]);
   const [{ text, line }] = conflict!.overlaps as [{ text: string; line: number }];
   expect(text).toMatch(/your edit\nresource "aws_db_instance" "titles_primary"[^|]*= 35\n/);
+  expect(conflict!.overlaps[0]!.movedTo).toBe('module.titles');
+  expect(text).toMatch(/={7}\n# This block is now in module\.titles\. .*repeat your edit.*\n>{7}/);
   expect(edited.split('\n')[line - 1]).toContain('"titles_primary" {');
   folder.files.set('data.tf', folder.old.get('data.tf')! + own);
   expect((await folder.exportAgain()).isWritten).toBe(true);

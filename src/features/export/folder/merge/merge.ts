@@ -13,6 +13,8 @@ export interface Overlap {
   readonly line: number;
   /** The lines of both sides between conflict markers, in the diff3 style of Git. */
   readonly text: string;
+  /** The module call that now has the resources of a removed Terraform block, such as `module.orders`. */
+  readonly movedTo?: string;
 }
 
 export interface Merge {

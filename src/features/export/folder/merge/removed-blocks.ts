@@ -15,6 +15,7 @@ export function mergeRemovedBlocks(
   base: string,
   edited: string,
   exported: string,
+  calls: readonly string[],
   mergeRest: (base: string, edited: string, exported: string) => Merge,
 ): Merge | null {
   const removed = findRemoved(base, exported);
@@ -27,7 +28,7 @@ export function mergeRemovedBlocks(
   const marked = withoutRemoved(mine, (block) => block.replace(/.*\n/g, '\0\n')).split('\n');
   const lineNumbers = marked.flatMap((line, index) => (line === '\0' ? [] : index + 1));
   const ofRest = rest.overlaps.map(({ line, text }) => ({ line: lineNumbers[line - 1] ?? marked.length, text }));
-  const ofBlocks = listEditedBlocks(removed, mine);
+  const ofBlocks = listEditedBlocks(removed, mine, calls);
   const text = rest.text + ofBlocks.map((each) => each.text).join('');
   return { text: mine === edited ? text : text.replaceAll('\n', '\r\n'), overlaps: [...ofRest, ...ofBlocks] };
 }
@@ -45,13 +46,27 @@ function readBlocks(text: string): Map<string, RegExpExecArray> {
   return new Map([...text.matchAll(BLOCK)].map((match) => [match[1] ?? '', match]));
 }
 
-function listEditedBlocks(removed: ReadonlyMap<string, string>, edited: string): Overlap[] {
+function listEditedBlocks(removed: ReadonlyMap<string, string>, edited: string, calls: readonly string[]): Overlap[] {
   const matches = readBlocks(edited);
   return [...removed].flatMap(([heading, block]) => {
     const match = matches.get(heading);
     const [earlier, own] = [block.trimStart(), match?.[0].trimStart() ?? DELETED];
     if (unaligned(own) === unaligned(earlier)) return [];
     const line = edited.slice(0, match ? match.index + match[0].length - own.length : edited.length).split('\n').length;
-    return merge(earlier, own, '').overlaps.map(({ text }) => ({ line, text }));
+    const movedTo = findNewCall(heading, calls);
+    const step = movedTo
+      ? `# This block is now in ${movedTo}. Take this side, and repeat your edit in that call in main.tf, or in its module.\n`
+      : '';
+    return merge(earlier, own, step).overlaps.map(({ text }) => ({ line, text, ...(movedTo && { movedTo }) }));
   });
+}
+
+/** The call to which an entry `moved FROM TO` takes a resource, or the resources of a module. */
+function findNewCall(heading: string, calls: readonly string[]): string | undefined {
+  const address = heading
+    .replace(/^resource /, '')
+    .replaceAll('"', '')
+    .replaceAll(' ', '.');
+  const move = new RegExp(`^moved ${address.replaceAll('.', '\\.')}(?:[.[]\\S*)? (module\\.[\\w-]+)`);
+  return calls.map((entry) => move.exec(entry)?.[1]).find((found) => found !== undefined);
 }
