@@ -62,6 +62,8 @@ test('equal warnings are one line with their components, on the console and in t
   const { spandrel, cwd } = workspace({ 'a.arch': ['a', 'b', 'c'].map(service).join('\n') });
   const { err } = await spandrel('export terraform a.arch -o out');
   expect(err.match(/^.*can write only to/gm)).toEqual(['warning: a, b, c: Its container can write only to']);
+  expect(err).toMatch(/up to date; 2 warnings\n/);
+  expect(err.match(/^warning: /gm)).toHaveLength(2);
   expect(err).toMatch(/\nNext: read out.README\.md.*, then run `terraform init` there\.\n$/);
   const readme = readFileSync(path.join(cwd, 'out/README.md'), 'utf8');
   expect(readme.match(/^.*can write only to/gm)).toEqual(['| `a`, `b`, `c` | Its container can write only to']);
@@ -105,12 +107,24 @@ test('a refusal counts the reasons that do not fit, and JSON has all', async () 
   const printed = await spandrel('export cdk a.arch -o out');
   expect([printed.exit, rowsOf(printed) <= 12], printed.err).toEqual([3, true]);
   const shown = printed.err.match(/^data loss: /gm)!.length;
-  expect(printed.err).toContain(`No room for ${9 - shown} reasons: --format json`);
-  expect(printed.err).toContain('--accept-loss d0,d1,d2,d3,d4,d5,d6,d7,d8\n');
+  expect(printed.err).toContain(`No room for ${9 - shown} more reasons: see --format json`);
+  expect(printed.err).toContain(`--accept-loss ${times(shown, (at) => `d${at}`).replaceAll('\n', ',')}\n`);
   expect(((await spandrel('export cdk a.arch -o out --format json')).json as Result).refusals).toHaveLength(9);
 });
 
 const REGIONS = 'us-east-1 us-east-2 us-west-2 eu-west-1 eu-west-2 eu-west-3 eu-central-1 eu-north-1 ap-south-1'.split(' ');
+
+test('all losses of a component are shown before its name is offered', async () => {
+  const bucket = (more: string): string => `object_storage files { ${more} }`;
+  const { spandrel, cwd } = workspace({ 'a.arch': `${bucket('')} sql_database d` });
+  await spandrel('export cdk a.arch -o out --no-simulate');
+  writeFileSync(path.join(cwd, 'a.arch'), `${bucket('retention: 1d')} sql_database d { engine: mysql }`);
+  const { refusals } = (await spandrel('export cdk a.arch -o out --format json')).json as Result;
+  const { err } = await spandrel('export cdk a.arch -o out');
+  const offered = err.match(/--accept-loss (\S+)$/m)![1]!.split(',');
+  const count = (name: string): number => refusals.filter(({ component }) => component === name).length;
+  expect(offered.map((name) => err.split(`data loss: ${name}:`).length - 1)).toEqual(offered.map(count));
+});
 
 test('a loss that is written stands in the README', async () => {
   const { spandrel, cwd } = workspace({ 'a.arch': 'sql_database d' });
@@ -139,7 +153,7 @@ test('many conflicts fit, and so do many errors of a design', async () => {
   expect(errors.err).toContain('`spandrel check` prints all errors');
 });
 
-test('the steps of a migration count among the lines, and stay in the README until the owner deletes them', async () => {
+test('a migration offers no consent for a hidden reason, and its steps stay in the README until the owner deletes them', async () => {
   const { design, cdk } = recordOf('portal/0.2');
   const { spandrel, cwd } = workspace({
     'portal.arch': design,
@@ -147,9 +161,22 @@ test('the steps of a migration count among the lines, and stay in the README unt
   });
   const read = (file: string): string => readFileSync(path.join(cwd, 'out', file), 'utf8');
   const command = 'export cdk portal.arch -o out --no-simulate';
-  const refused = await spandrel(command);
-  expect([refused.exit, rowsOf(refused) <= 12], refused.err).toEqual([2, true]);
-  const accepted = await spandrel(`${command} ${refused.err.match(/--accept-\w+ \S+$/gm)!.join(' ')}`);
+  const { refusals } = (await spandrel(`${command} --format json`)).json as Result;
+  let options = '';
+  let accepted = await spandrel(command);
+  while (accepted.exit === 2) {
+    const { err } = accepted;
+    const offered = err.match(/--accept-change (\S+)$/m)![1]!;
+    const covered = refusals.filter(({ component }) => offered.split(',').includes(component));
+    expect(
+      covered.filter(({ message }) => !err.includes(message)),
+      'accepted unseen',
+    ).toEqual([]);
+    expect(options).not.toContain(` ${offered} `);
+    options += ` --accept-change ${offered} `;
+    accepted = await spandrel(`${command}${options}`.split(' ').filter(Boolean));
+  }
+  expect(options.match(/--accept-change/g)!.length).toBeGreaterThan(1);
   expect(rowsOf(accepted), accepted.err).toBeLessThanOrEqual(12);
   expect(accepted.err).toMatch(/\d+ more upgrade steps/);
   const manifest = JSON.parse(read('.spandrel.json'));

@@ -47,7 +47,9 @@ export function decideExport(exported: Exported, { strict = false, keepData = tr
 }
 
 /** The names that accept the reasons, for each type that has some. */
-export function listAcceptable(reasons: readonly RefusalReason[]): (readonly [type: AcceptableType, components: string[]])[] {
+export function listAcceptable(
+  reasons: readonly Omit<RefusalReason, 'message'>[],
+): (readonly [type: AcceptableType, components: string[]])[] {
   return (Object.keys(ACCEPTED_BY) as AcceptableType[]).flatMap((type) => {
     const components = new Set(reasons.flatMap((each) => (each.type === type && each.component !== null ? each.component : [])));
     return components.size > 0 ? [[type, [...components]] as const] : [];

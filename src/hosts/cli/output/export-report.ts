@@ -1,15 +1,15 @@
 // The text of `spandrel export`: what was written, what stops it, and the next command. The README of the folder has the rest.
 import path from 'node:path';
 import type { WrittenExport } from '../../../api/write-export.js';
-import { listed } from '../../../base/index.js';
+import { listed, sumBy } from '../../../base/index.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { MANIFEST } from '../../../features/export/folder/manifest.js';
 import { isMergeable } from '../../../features/export/folder/reconcile.js';
 import type { Conflict, Exported } from '../../../features/export/index.js';
 import { furtherNotes, rankedDifferences, type Difference } from '../../../features/export/judgement/differences/ranking.js';
-import { describeReason, joinReasons, listAcceptable, type AcceptableType } from '../../../features/export/judgement/gate.js';
 import { README } from '../../../features/export/output/files.js';
 import { withVariant } from '../../../model/index.js';
+import { describeLoss, describeRefusal, offerNotDeployed } from './export-refusal.js';
 import { plural } from './findings.js';
 import { countRows, withNames, type Line, type Report } from './line-limit.js';
 
@@ -30,12 +30,6 @@ export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
   'no base': `was edited, and ${MANIFEST} lacks the exported text for a merge`,
   markers: 'still has conflict markers',
   foreign: 'is not from Spandrel',
-};
-
-const ACCEPTING: Readonly<Record<AcceptableType, string>> = {
-  loss: 'To accept the loss: --accept-loss',
-  exposure: 'To deploy without the protection: --accept-missing',
-  change: 'To accept the change: --accept-change',
 };
 
 /** The first command in the folder of a target. None changes a deployment in the cloud. */
@@ -59,32 +53,18 @@ export function shortenFolder(folder: string): string {
   return folder.length > FOLDER_LENGTH ? `…${folder.slice(1 - FOLDER_LENGTH)}` : folder;
 }
 
-export function reportExport(run: ExportRun): Report {
+export function reportExport(run: ExportRun, rows: number): Report {
   const { outcome, reasons } = run.decision;
   if (reasons.some(({ type }) => type === 'strict')) return reportStrict(run);
-  if (outcome === 'refused') return reportRefusal(run);
+  if (outcome === 'refused') return reportRefusal(run, rows);
   return run.isWritten ? reportWritten(run) : reportConflicts(run);
 }
 
-/** The warnings of a refused export would bury its reasons. The export that is written prints them. */
-function reportRefusal({ exported, decision: { reasons }, remarks }: ExportRun): Report {
-  const losses = reasons.some(({ type }) => type === 'loss') ? exported.losses : [];
-  const refusals = joinReasons(exported.refusals);
-  const linesOf = (all: typeof refusals): Line[] => all.map((each) => error(`✗ ${describeReason(each)}`));
-  const acceptable = listAcceptable(reasons);
-  return {
-    items: [
-      ...linesOf(refusals.filter(({ type }) => type === 'exposure')),
-      ...rankedDifferences({ losses, warnings: [], notes: [] }).map(describeDifference),
-      ...linesOf(refusals.filter(({ type }) => type !== 'exposure')),
-    ],
-    hints: [...remarks.map(error), ...offerNotDeployed(componentsOf(losses))],
-    end: (hidden) => [
-      ...pointToJson(hidden, 'reason'),
-      error(`Nothing was written. Change the design${acceptable.length > 0 ? ', or accept the result' : ''}.`),
-      ...acceptable.map(([type, components]) => offerOption(ACCEPTING[type], components)),
-    ],
-  };
+/** A refusal chooses its lines itself, because its options depend on them. */
+function reportRefusal(run: ExportRun, rows: number): Report {
+  const { remarks } = run;
+  const lines = [...remarks, ...describeRefusal(run, rows - sumBy(remarks, countRows))];
+  return { items: [], hints: [], end: () => lines.map(error) };
 }
 
 function reportStrict({ exported, obstacles, remarks }: ExportRun): Report {
@@ -135,7 +115,7 @@ function reportWritten(run: ExportRun): Report {
     hints: listHints(run),
     details: written.length > 0 && written.length <= LISTED_FILES ? [{ to: 'line', text: `✓ ${written.join(', ')}` }] : [],
     end: (hidden) => [
-      summarise(run, differences.filter(isBlocking).length),
+      summarise(run, differences.filter(isWarning).length),
       ...(hasReadme ? [describeNext(run, differences.slice(differences.length - hidden), notes.length)] : pointToJson(hidden, 'message')),
     ],
   };
@@ -151,7 +131,7 @@ function listHints({ exported, comparison: { marked, merged, stale }, folder, re
   return [
     ...naming('error', pathsOf(marked), (files) => `✗ Conflicts between markers: ${files}`),
     ...(readmeWarning === undefined ? [] : [error(`warning: ${readmeWarning}`)]),
-    ...(losses.length > 0 ? [offerOption('Each export reports a loss until you accept it: --accept-loss', componentsOf(losses))] : []),
+    ...(losses.length > 0 ? [error('Each export reports a loss until you accept it with --accept-loss.')] : []),
     ...remarks.map(error),
     ...naming('line', pathsOf(stale.filter(({ edited }) => edited)), (files) => `? Edited, and no longer part of the export: ${files}`),
     ...naming('line', pathsOf(stale.filter(({ edited }) => !edited)), (files) => `? No longer part of the export: ${files}`),
@@ -161,20 +141,21 @@ function listHints({ exported, comparison: { marked, merged, stale }, folder, re
   ];
 }
 
-function summarise({ exported, comparison: { write, unchanged, marked }, folder }: ExportRun, blocking: number): Line {
+function summarise({ exported, comparison: { write, unchanged, marked }, folder }: ExportRun, warnings: number): Line {
   const counts = `${withVariant(folder, exported)}: ${plural(write.length, 'file')} written, ${unchanged.length} up to date`;
   if (marked.length > 0) return error(`${counts}. Resolve the conflicts before you deploy.`);
-  return note(`✓ ${counts}${blocking > 0 ? `; ${plural(blocking, 'warning')} about the deployed system` : ''}`);
+  return note(`✓ ${counts}${warnings > 0 ? `; ${plural(warnings, 'warning')}` : ''}`);
 }
 
 /** `--quiet` keeps this line only if it stands for a warning. */
 function describeNext({ target, folder, exported, isSystem }: ExportRun, hidden: readonly Difference[], notes: number): Line {
   const isStep = (each: Difference): boolean => each.is === 'warning' && each.isMigration === true;
   const steps = hidden.filter(isStep).length;
+  const warnings = hidden.filter(isWarning).length;
   const counts = [
     [steps, 'more upgrade step'],
-    [hidden.length - steps, 'more warning'],
-    [notes, 'note'],
+    [warnings - steps, 'more warning'],
+    [notes + hidden.length - warnings, 'note'],
   ] as const;
   const rest = counts.flatMap(([count, noun]) => (count > 0 ? plural(count, noun) : []));
   const command = isSystem ? undefined : (FIRST_COMMANDS.get(target) ?? findKustomizeCommand(exported));
@@ -198,13 +179,11 @@ function withGeneralMessages(warnings: readonly PlanNote[]): PlanNote[] {
 function describeDifference(difference: Difference): Line {
   switch (difference.is) {
     case 'loss':
-      return error(`data loss: ${difference.component}: ${difference.message}\n  ${difference.protection}\n  ${difference.migration}`);
+      return error(describeLoss(difference));
     case 'warning':
       return error(`warning: ${difference.component}: ${difference.message}`);
     case 'consequence':
-      return difference.isBlocking || difference.about !== 'cost'
-        ? error(`warning: ${difference.message}`)
-        : note(`note: ${difference.message}`);
+      return isWarning(difference) ? error(`warning: ${difference.message}`) : note(`note: ${difference.message}`);
   }
 }
 
@@ -212,7 +191,12 @@ function describeDifference(difference: Difference): Line {
 function describeWithOption(difference: Difference): Line {
   const line = describeDifference(difference);
   const isUndoable = difference.is === 'loss' || (difference.is === 'warning' && difference.warning === 'kept');
-  return { ...line, text: [line, ...offerNotDeployed(isUndoable ? difference.components : [])].map(({ text }) => text).join('\n') };
+  return { ...line, text: [line.text, ...offerNotDeployed(isUndoable ? difference.components : [])].join('\n') };
+}
+
+/** False for a small cost, which is a note. */
+function isWarning(difference: Difference): boolean {
+  return difference.is !== 'consequence' || difference.isBlocking || difference.about !== 'cost';
 }
 
 function isBlocking(difference: Difference): boolean {
@@ -221,16 +205,6 @@ function isBlocking(difference: Difference): boolean {
 
 function componentsOf(all: readonly { readonly component: string }[]): string[] {
   return [...new Set(all.map(({ component }) => component))];
-}
-
-/** A part of the names would look like the whole option. */
-function offerOption(start: string, components: readonly string[]): Line {
-  const whole = `${start} ${components.join(',')}`;
-  return error(countRows(whole) <= 2 ? whole : `${start} NAMES (--format json has all ${components.length})`);
-}
-
-function offerNotDeployed(components: readonly string[]): Line[] {
-  return components.length > 0 ? [offerOption('If the earlier state was exported but never deployed: --not-deployed', components)] : [];
 }
 
 function offerEdits(obstacles: number): Line[] {

@@ -84,7 +84,7 @@ export async function exportTo(target: string, file: string, options: ExportOpti
   const findObstacles = async (): Promise<ObstacleJson[]> =>
     aws ? obstaclesIn(result.exported, design, { ...scope, suggest }, host, terminal) : [];
   const report = (obstacles: number): void => {
-    printReport(reportExport({ ...result, target, folder, isSystem: system !== undefined, obstacles, remarks }), rows, terminal);
+    printReport(reportExport({ ...result, target, folder, isSystem: system !== undefined, obstacles, remarks }, rows), rows, terminal);
   };
   if (!isText) {
     for (const remark of [...remarks, ...(result.readmeWarning === undefined ? [] : [`warning: ${result.readmeWarning}`])])
