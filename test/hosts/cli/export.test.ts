@@ -66,7 +66,7 @@ describe('export', () => {
     writeFileSync(path.join(cwd, 'shop.arch'), SMALL_SHOP.replace('replicas: 20', 'replicas: 24'));
     const refused = await spandrel('export terraform shop.arch -o tf');
     expect(refused.exit).toBe(3);
-    expect(refused.err).toContain('main.tf was edited in lines that the export changes too: 1\n');
+    expect(refused.err).toContain('main.tf was edited in lines that the export changes too: line 1\n');
     expect(readFileSync(file, 'utf8')).toBe('# mine\n');
 
     expect((await spandrel('export terraform shop.arch -o tf --force')).exit).toBe(0);

@@ -84,9 +84,10 @@ function reportConflicts({ comparison: { conflicts }, folder, remarks }: ExportR
       const sentence = `✗ ${path.join(folder, file)} ${CONFLICT_CAUSES[cause]}`;
       if (cause !== 'overlap') return error(sentence);
       const lines = overlaps.map(({ line }) => String(line));
-      return error(withNames((numbers) => `${sentence}: ${numbers}`, lines, countRows(`${sentence}: 1000 and 10 more`)));
+      const start = `${sentence}: ${lines.length === 1 ? 'line' : 'lines'}`;
+      return error(withNames((numbers) => `${start} ${numbers}`, lines, countRows(`${start} 1000 and 10 more`)));
     }),
-    hints: remarks.map(error),
+    hints: [...describeMovedBlocks(conflicts), ...remarks].map(error),
     details: conflicts.flatMap(({ path: file, cause, overlaps }) =>
       (cause === 'overlap' ? overlaps : []).map(({ line, text }): Line => ({
         to: 'line',
@@ -95,6 +96,12 @@ function reportConflicts({ comparison: { conflicts }, folder, remarks }: ExportR
     ),
     end: (hidden) => [...pointToJson(hidden, 'conflict'), error(`Nothing was written. ${describeRemedy(conflicts)}`)],
   };
+}
+
+function describeMovedBlocks(conflicts: readonly Conflict[]): string[] {
+  const calls = [...new Set(conflicts.flatMap(({ overlaps }) => overlaps.flatMap(({ movedTo }) => movedTo ?? [])))];
+  if (calls.length === 0) return [];
+  return [withNames((names) => `Edited blocks move into ${names}. Delete them, and repeat your edits there.`, calls, 2)];
 }
 
 function describeRemedy(conflicts: readonly Conflict[]): string {
