@@ -2,7 +2,7 @@ import { isDeepEqual } from '../../../base/index.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Choices } from './choices.js';
 import { README, type ExportFile, type ExportFolder } from '../output/files.js';
-import { requireNoEarlierExport, requireSameTarget } from './folder-checks.js';
+import { requireNoEarlierExport, requireOwnManifest, requireSameTarget, requireUnset } from './folder-checks.js';
 import { differenceOf, ownerOf, type DesignFile } from './folder-owner.js';
 import { completed, digest, keptIn, MANIFEST, otherEnvironment, pathsIn, withTexts, writtenFilesIn } from './manifest.js';
 import { afterRenames, applyRenames, type Rename } from './renamed-files.js';
@@ -23,6 +23,8 @@ export interface Exportable {
 export interface MigratedFolder {
   readonly manifest: string;
   readonly renames: readonly Rename[];
+  /** The Terraform variables for which the folder must have no value. */
+  readonly unset: readonly string[];
 }
 
 /** An export whose README takes long. `isWritten` tells whether the draft is in the folder. */
@@ -78,6 +80,7 @@ export async function exportInto<E extends Exportable>(
     const refusal = otherEnvironment(previous, draft.environment);
     if (refusal !== null) throw new ExportRefused(refusal);
     requireSameTarget(draft.files, [...texts.keys()]);
+    requireOwnManifest(previous, draft.files, texts);
     if (previous === null) {
       const current = await textsOf(folder, pathsToRead(draft.files, null));
       // Another export may have started meanwhile. It writes its manifest before its first file.
@@ -85,7 +88,8 @@ export async function exportInto<E extends Exportable>(
       requireNoEarlierExport(draft.files, current);
     }
     if (owner?.is === 'missing') await refuseStranger(owner.name, previous, draft, options);
-    const { manifest: last = previous, renames = [] } = draft.migrated ?? {};
+    const { manifest: last = previous, renames = [], unset = [] } = draft.migrated ?? {};
+    await requireUnset(folder, unset);
     const turn: Turn<E> = { folder, holder, stored: previous, previous: last, renames, options };
     if ('finish' in made && (await goesFirst(turn, draft, texts))) {
       const first = await put(turn, draft);

@@ -109,7 +109,7 @@ function parseManifest(text: string): Manifest {
   const value = parseJson(text);
   if (!v.is(v.object({ version: v.number() }), value)) throw describeDamage('is not a manifest of Spandrel');
   const newer = newerFormat(MANIFEST, value.version, VERSION);
-  if (newer !== null) throw new ManifestRefused(newer);
+  if (newer !== null) throw new ManifestRefused(`${newer}. Upgrade Spandrel`);
   const stored = requireValid(StoredManifest, value);
   return { ...readExport(stored), version: stored.version, next: stored.next ? readExport(stored.next) : null };
 }
@@ -131,7 +131,7 @@ export function requireValid<S extends v.GenericSchema>(schema: S, value: unknow
   throw describeDamage(`has an invalid value in \`${/kept\.\w+|kept|files/.exec(path)?.[0] ?? path}\``);
 }
 
-export const UNKNOWN_STORES = `so the export cannot tell which data a deployment would destroy. Restore it from version control. Without a copy, export the design as it is deployed into an empty folder, and take the ${MANIFEST} from there`;
+export const UNKNOWN_STORES = `so the export cannot tell which data a deployment would destroy. Restore it from version control. Without a copy, export the deployed design into an empty folder with the version of Spandrel that wrote this one, and take the ${MANIFEST} from there`;
 
 function describeDamage(damage: string): ManifestRefused {
   return new ManifestRefused(`${MANIFEST} ${damage}, ${UNKNOWN_STORES}`);

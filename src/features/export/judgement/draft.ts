@@ -119,7 +119,7 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
     target,
     protections,
     noted,
-    exported: { ...withSteps(exported, listed), ...(migration && { migrated: migration.finish(listed) }) },
+    exported: { ...withSteps(exported, listed), ...(migration && { migrated: migration.finish(listed, output) }) },
     plan,
     deployment,
     outputOf: (other) => JSON.stringify(exporter(other, decided)),

@@ -35,6 +35,8 @@ export interface MigratedPart {
   readonly kept: PreviousExport;
   /** Lists the settings that this export drops. A setting that the design states is not among them. */
   readonly review?: (built: TargetExport) => readonly MigrationStep[];
+  /** Lists the new Terraform variables whose values were ignored, and can replace stores. */
+  readonly listUnset?: (built: TargetExport) => readonly string[];
 }
 
 /** `kept` is the result of the parts before it. */

@@ -33,7 +33,7 @@ interface Migration {
   /** The manifest from which the export is made. */
   readonly manifest: string;
   /** The folder with the notes of that export, which then outlast an interruption. */
-  readonly finish: (steps: readonly string[]) => MigratedFolder;
+  readonly finish: (steps: readonly string[], built: TargetExport) => MigratedFolder;
   /** Lists the settings that the export from the migrated manifest drops. */
   readonly review: (built: TargetExport) => MigrationStep[];
 }
@@ -54,7 +54,11 @@ export function migrateFolder(text: string | null, request: MigrationRequest): M
   }
   return {
     manifest: manifestText({ ...last, kept }, next),
-    finish: (steps) => ({ manifest: manifestText({ ...last, kept: { ...kept, steps } }, next), renames }),
+    finish: (steps, built) => ({
+      manifest: manifestText({ ...last, kept: { ...kept, steps } }, next),
+      renames,
+      unset: parts.flatMap(({ listUnset }) => listUnset?.(built) ?? []),
+    }),
     review: (built) => {
       // Without files, nothing shows which settings the folder would drop.
       if (built.files.length === 0)

@@ -31,7 +31,8 @@ export function folderSection(notes: readonly string[]): string[] {
 
 /** The section with the notes of a migration. */
 export function upgradeSection(steps: readonly string[]): string[] {
-  const introduction = 'Read these before you deploy. To remove this section afterwards, delete the list `steps` from `.spandrel.json`.';
+  const introduction =
+    'Read these before you deploy. To remove this section afterwards, delete the list `kept.steps` from `.spandrel.json`.';
   return noteSection('## Steps after the upgrade', steps, introduction);
 }
 

@@ -148,3 +148,48 @@ test('A file system that 0.1 built empty in a standby region does not become a r
     (await (await openOldFolder(text, { release }))()).kept!.stores!.flatMap(({ settings }) => settings.source ?? []);
   expect([await sourcesOf('0.1'), await sourcesOf('0.6')]).toEqual([[], ['files']]);
 });
+
+describe('A folder of 0.6', () => {
+  const record = recordOf('0.6');
+  const library = design(record.design, 'library.arch');
+
+  test.each(['terraform', 'modules'] as const)('refuses the manifest of a new folder, also when it is forced: %s', async (name) => {
+    const empty = new Map<string, string>();
+    await exportOver(empty, await library, 'terraform');
+    const files = new Map(Object.entries(record[name]!)).set(MANIFEST, empty.get(MANIFEST)!);
+    await expect(exportOver(files, await library, 'terraform', { force: true })).rejects.toThrow(
+      /does not fit.*version of Spandrel that wrote/,
+    );
+  });
+
+  test.each([
+    ['terraform.tfvars', 'tags = { a = "}" }\n  name_prefix = "acme"\n'],
+    ['terraform.tfvars.json', '{"tags":{"vpc":"a"},"name_prefix":"acme"}'],
+  ])('is refused while %s has a value that would replace its stores', async (name, text) => {
+    const files = new Map(Object.entries(record.modules!)).set(name, text);
+    const before = new Map(files);
+    await expect(exportOver(files, await library, 'terraform')).rejects.toThrow(`${name} sets name_prefix, which`);
+    expect(files).toEqual(before);
+  });
+
+  test('takes other values, and names the new address of its network', async () => {
+    const values = '# name_prefix = "acme"\nkms_key = null\ntags = {\n  vpc = "name_prefix = 1"\n}\n';
+    const files = new Map(Object.entries(record.modules!)).set('terraform.tfvars', values);
+    await exportOver(files, await library, 'terraform');
+    expect(files.get('README.md')).toContain('write `local.network`');
+  });
+
+  test('names the deployment that the CDK needs before a database gets users', async () => {
+    const { exported } = await exportOver(new Map(Object.entries(record.cdk!)), await library, 'cdk');
+    expect(listDropped(exported)).toMatch(/^titles: .*defaultCrossStackReferences=both/m);
+  });
+});
+
+test('A deleted file is written again, beside an edited README only if it is no code', async () => {
+  const files = new Map<string, string>();
+  await exportOver(files, architecture, 'terraform');
+  files.delete('outputs.tf');
+  expect((await exportOver(files, architecture, 'terraform')).isWritten).toBe(true);
+  files.set('README.md', `${files.get('README.md')}\nOurs.\n`).delete('backend.tf.example');
+  expect((await exportOver(files, architecture, 'terraform')).isWritten).toBe(true);
+});

@@ -15,6 +15,8 @@ const MOVED =
 const GUARDED =
   'unexposed.tf now declares the optional variables, and stops a plan with a value that Terraform has ignored until now. If you have declared one of its names, rename yours, or delete the name from that file.';
 
+const OPTIONAL_NETWORK = 'The call `module.network` now has a `count`. In your own files, write `local.network` in its place.';
+
 export function migrateLayout(old: OldFolder, kept: PreviousExport, { design, decisions }: MigrationRequest): MigratedPart {
   const rootFiles = old.paths.filter(isRootFile);
   if (rootFiles.length === 0) return { kept };
@@ -38,8 +40,12 @@ export function migrateLayout(old: OldFolder, kept: PreviousExport, { design, de
       calls: [...calls.filter((entry) => !/^(?:roles|sources) /.test(entry)), ...(isFlat ? ['expose *'] : []), ...adoption.calls],
       retained: adoption.retained,
     },
+    listUnset: (built) => listNewInputs(root.variables, built),
     review: (built): MigrationStep[] => [
-      ...describeNewInputs(root.variables, built).map((message) => ({ component: design.name, message, harm: 'data' }) as const),
+      ...(!isFlat && listNewInputs(root.variables, built).includes('vpc') ? [{ component: design.name, message: OPTIONAL_NETWORK }] : []),
+      ...describeNewInputs(listNewInputs(root.variables, built)).map(
+        (message) => ({ component: design.name, message, harm: 'data' }) as const,
+      ),
       ...steps.map((message) => ({ component: design.name, message })),
     ],
   };
@@ -55,7 +61,7 @@ function requireTexts(paths: readonly string[], { texts }: OldFolder): void {
 }
 
 /** The inputs for an existing account that the old root lacked. Terraform has ignored their values, and they can replace stores. */
-function describeNewInputs(declared: ReadonlySet<string>, { plan }: TargetExport): string[] {
+function listNewInputs(declared: ReadonlySet<string>, { plan }: TargetExport): string[] {
   const home = plan?.regions.find(({ key }) => key === plan.home);
   if (!plan || plan.system !== undefined) return [];
   const inputs = [
@@ -67,7 +73,11 @@ function describeNewInputs(declared: ReadonlySet<string>, { plan }: TargetExport
     ...(home?.vpc === 'optional' ? ['vpc', 'vpc_cidr'] : []),
     ...(home?.services.length ? ['ecs_cluster'] : []),
   ];
-  const added = inputs.filter((name) => !declared.has(name)).map((name) => `\`${name}\``);
+  return inputs.filter((name) => !declared.has(name));
+}
+
+function describeNewInputs(names: readonly string[]): string[] {
+  const added = names.map((name) => `\`${name}\``);
   if (added.length === 0) return [];
   return [
     `The root module now declares ${listed(added)}. Remove your own declarations of them, and values that Terraform has ignored until now: another key, VPC or prefix replaces the stores.`,
