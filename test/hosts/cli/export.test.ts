@@ -2,6 +2,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { storedFiles } from '../../compatibility/stored.js';
+import { recordOf } from '../../compatibility/upgrades/folders.js';
 import { symlink } from '../../support/platform.js';
 import { shareRuns } from '../../support/shared-runs.js';
 import { withStore } from '../../support/store.js';
@@ -71,6 +72,18 @@ describe('export', () => {
 
     expect((await spandrel('export terraform shop.arch -o tf --force')).exit).toBe(0);
     expect(readFileSync(file, 'utf8')).not.toContain('# mine');
+  });
+
+  test('names the call into which an edited block of a flat folder moves', async () => {
+    const { design, flat } = recordOf('0.6');
+    const edited = { ...flat, 'data.tf': flat!['data.tf']!.replace(/(?<=backup_retention_period +)= \d+/, '= 35') };
+    const files = Object.fromEntries(Object.entries(edited).map(([file, text]) => [`tf/${file}`, text]));
+    const { spandrel } = workspace({ 'library.arch': design, ...files });
+    const { exit, err } = await spandrel(
+      'export terraform library.arch -o tf --no-simulate --accept-missing door --accept-change counter,titles',
+    );
+    expect(err).toContain('Edited blocks move into module.titles. Delete them, and repeat your edits there.');
+    expect(exit).toBe(3);
   });
 
   test('writes no manifests that lose a store, until the loss is accepted', async () => {
