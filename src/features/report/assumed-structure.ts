@@ -2,7 +2,7 @@
 import { counted, listed, sumBy } from '../../base/index.js';
 import type { AssumedStructure } from '../../catalogue/contracts/guesses/assumed-structure.js';
 import type { Section } from './sections.js';
-import { shortenedName } from './text.js';
+import { shortenedName } from './shortened-name.js';
 
 /** The characters of the line. Only its first entry can make it longer. */
 const LINE_LENGTH = 100;

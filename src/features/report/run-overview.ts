@@ -4,7 +4,8 @@ import { shownSaturationOf, resourceWord, shownMetrics } from '../../analysis/me
 import type { MetricValues, RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { idleText, isShown, shortValue } from './metric-text.js';
 import type { Section } from './sections.js';
-import { plain, shortenedName } from './text.js';
+import { shortenedName } from './shortened-name.js';
+import { plain } from './text.js';
 import { componentName, nameText, type TitledResults } from './titles.js';
 
 const COLUMNS = ['throughput', 'saturation', 'p99', 'errors', 'cost'] as const;

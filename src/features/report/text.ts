@@ -170,11 +170,3 @@ export function paragraphLines(text: string, width: number, indent = ''): string
     .flatMap((paragraph) => wrapped(paragraph.split(/\s+/).join(' ').trim(), width - indent.length))
     .map((line) => (line === '' ? '' : indent + line));
 }
-
-/** Removes the middle of a long name. Both ends stay, because the names in one system have the same start. */
-export function shortenedName(name: string, most: number): string {
-  const characters = Array.from(name);
-  if (characters.length <= most) return name;
-  const start = Math.floor((most - 1) / 2);
-  return [...characters.slice(0, start), '…', ...characters.slice(start + 1 - most)].join('');
-}

@@ -1,7 +1,7 @@
 // The table of the short text: equal rows are joined, and the rows and the columns without room are folded.
 import { counted, sumBy } from '../../../../base/index.js';
 import type { Block } from '../../../report/document/blocks.js';
-import { shortenedName } from '../../../report/text.js';
+import { shortenedName } from '../../../report/shortened-name.js';
 import { isHarmfulCell } from '../../table/fault-table.js';
 import { codeNames, durationText } from '../rows/cell-words.js';
 import { isExpected } from '../rows/fault-rows.js';
