@@ -20,7 +20,7 @@ const PARTS = [
   'stand-in-clients.ts',
   ...['control-plane/deployment.ts', 'control-plane/edits.ts', 'control-plane/harms.ts', 'control-plane/servers.ts'],
   ...['agents/judge.ts', 'agents/prompt.ts', 'agents/task.ts', 'agents/work.ts', 'telemetry/containers.ts'],
-  ...['terraform-modules/compare.ts', 'terraform-modules/wrapper.ts'],
+  'terraform-modules/wrapper.ts',
   ...['timed-command.mjs', 'import-score.ts', 'notation-tools.mjs', 'reverts/reverts.mjs'],
   'stand-ins/services/catalogue/server.js',
 ];

@@ -334,7 +334,7 @@ const engineComparisons = (allowed) =>
 const CACHE_PLAN_READERS = [
   'src/catalogue/{aws-plan/default-alarms,aws-plan/fixed-items,aws-plan/small-environment,aws-resources/elasticache}.ts',
   'src/features/export/targets/{cdk,terraform}/**',
-  'src/features/export/{targets/aws-parts/connections/ways,edits/stores}.ts',
+  'src/features/export/edits/stores.ts',
   'src/features/import/aws/properties.ts',
 ];
 
