@@ -65,10 +65,13 @@ test.each(samplesOf('picture'))('A picture of $release gives its design back', a
   expect([exit, out]).toEqual([0, files['site.arch']]);
 });
 
-/** On AWS, programs get database users of their own. Kubernetes lacks the rate limit, and its earliest folders keep unencrypted volumes. */
+/**
+ * On AWS, programs get database users of their own, and the earliest folders lose settings of `api` and `entry`. Kubernetes lacks the rate limit, and its
+ * earliest folders keep unencrypted volumes.
+ */
 const ACCEPTED: Readonly<Partial<Record<string, string>>> = {
-  terraform: ' --accept-change store',
-  cdk: ' --accept-change store',
+  terraform: ' --accept-change store,api,entry',
+  cdk: ' --accept-change store,api,entry',
   kubernetes: ' --accept-missing entry,store',
 };
 

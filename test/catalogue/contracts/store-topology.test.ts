@@ -128,7 +128,7 @@ test.each(named(CASES))('all parts agree on %s', async (_, store) => {
 const POSTGRES = RELATIONAL.filter(({ settings }) => settings.includes('postgres'));
 
 test.each(named(sampled('topologies on Kubernetes', POSTGRES, 12)))('Kubernetes is judged as it runs %s', async (_, store) => {
-  const { deployment, exported } = draftOf(await design(textOf(store)), 'kubernetes');
+  const { deployment, exported } = draftOf(await design(textOf(store)), 'kubernetes', null);
   const isSynchronous = exported.files.some(({ text }) => /^ +synchronous:/m.test(text));
   expect(losesWrites(deployment!().architecture)).toBe(!isSynchronous);
 });

@@ -137,12 +137,12 @@ describe('places', () => {
     expect(format(text)).toBe(text);
   });
 
-  test('the replicas of a database are those beside its primary', async () => {
+  test('the copies of a database get the shared name, which counts its primary', async () => {
     const series: Series = { subject: { type: 'component', name: 'db' }, periods: [{ replicas: 3 }] };
     const edited = async (body: string) =>
       (await calibrated(`users u { rate: 9/s }\nsql_database db${body}\nu -> db\n`, production(series))).text;
-    expect(await edited(' { replicas: 1 }')).toMatch(/db\.replicas: .*\nsql_database db \{ replicas: 2 \}/);
-    expect(await edited('')).toMatch(/db\.replication_factor: .*\nsql_database db \{ replication_factor: 3 \}/);
+    for (const body of [' { replicas: 1 }', ''])
+      expect(await edited(body)).toMatch(/db\.replication_factor: .*\nsql_database db \{ replication_factor: 3 \}/);
   });
 });
 

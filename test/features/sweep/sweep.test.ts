@@ -101,7 +101,7 @@ describe('merge', () => {
       copy: text,
       cut: text.slice(0, -40),
       changed: text.replace('"held":1', '"held":2'),
-      newer: text.replace('"version":1', '"version":2'),
+      newer: text.replace('"version":2', '"version":3'),
     };
     for (const [name, content] of Object.entries(copies)) writeFileSync(path.join(cwd, `${name}.json`), content);
   });
@@ -126,7 +126,7 @@ describe('merge', () => {
     ['p1.json metric.json', 'belong to different runs: --metric is cost() and p99(default)'],
     ['cut.json', 'cut.json is incomplete or damaged; run its shard again'],
     ['changed.json', 'changed.json is incomplete or damaged'],
-    ['newer.json', 'newer.json was written by a newer version'],
+    ['newer.json', 'newer.json was written by another build of Spandrel'],
     ['q.arch', 'q.arch is not a part'],
     ['other', 'other is not a file'],
     [`${ALL} --format junit`, 'a sweep has the formats'],

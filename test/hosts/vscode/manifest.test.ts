@@ -13,10 +13,8 @@ const read = (file: string): string => readFileSync(path.join(root, file), 'utf8
 const commands = contributes.commands.map((each) => each.command);
 
 describe('the manifest', () => {
-  test('the only events of activation beside those of the contributions are the panels', () => {
-    expect(manifest.activationEvents).toEqual(
-      ['diagram', 'results', 'scorecard', 'latency', 'recovery'].map((view) => `onWebviewPanel:arch.${view}`),
-    );
+  test('the only event of activation beside those of the contributions is the panel', () => {
+    expect(manifest.activationEvents).toEqual(['onWebviewPanel:arch.diagram']);
   });
 
   test('declared and registered commands are the same', () => {
