@@ -4,7 +4,7 @@ import { storedFolder } from '../features/export/migration/stored-folder.js';
 import { filledIn } from './terraform/check.js';
 import { evaluatedPlan } from './terraform/evaluated-plan.js';
 
-/** What a plan against the old state does with some of its resources. */
+/** The actions of a plan against the old state for some of its resources. */
 function actionsOn({ old, files }: Awaited<ReturnType<typeof storedFolder>>, ...addresses: string[]): (string | undefined)[] {
   const [before, after] = [old, files].map((each) => filledIn([...each].map(([path, text]) => ({ path, text }))));
   const changes = evaluatedPlan(before!, after!).resource_changes;

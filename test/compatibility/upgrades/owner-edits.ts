@@ -1,4 +1,4 @@
-// What an owner does with an exported folder of portal.arch or library.arch: edits of its files, and files of their own.
+// An owner's edits and own files in an exported folder of portal.arch or library.arch.
 import type { Architecture } from '../../../src/model/index.js';
 import { design } from '../../features/export/design.js';
 import { exportOver, recordOf, type FolderName } from './folders.js';

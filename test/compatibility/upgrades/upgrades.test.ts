@@ -22,7 +22,7 @@ describe.each(listFolders('terraform', 'modules', 'flat', 'cdk'))('The folder $n
     expect(edits.length).toBeGreaterThan(1);
     for (const [file, text] of edits) expect(written.get(file)).toContain(text);
     for (const [file, text] of Object.entries(OWN_FILES[name]!)) expect(files.get(file)).toBe(text);
-    // Nothing of the old export is left to declare a resource twice.
+    // A remaining file of the old export would declare a resource twice.
     expect(comparison.stale.filter(({ path }) => path.endsWith('.tf'))).toEqual([]);
     const second = await exportOver(files, architecture, name);
     expect(second.exported.migrated).toBeUndefined();

@@ -139,7 +139,7 @@ function update(
   const refused = (cause: Conflict['cause']): ReturnType<typeof update> => ({ text, conflict: { path, cause, overlaps: [] } });
   const hash = digest(present);
   if (hash === last?.sha256 || hash === digest(text)) return { text };
-  // Nothing is lost by overwriting a file that has only the start of the new text.
+  // A file that has only the start of the new text can be overwritten without a loss.
   if (!last) return text.startsWith(present) ? { text } : refused('foreign');
   if (hasMarkers(present)) return refused('markers');
   if (last.sha256 === digest(text)) return { text: present };

@@ -18,7 +18,7 @@ export interface MigrationRequest {
 export interface MigrationStep {
   /** The ID of a component, or the name of the design. */
   readonly component: string;
-  /** What changes, and the user's step. It does not name the component, so that equal messages can be joined. */
+  /** The change and the user's step. It does not name the component, so that equal messages can be joined. */
   readonly message: string;
   /** Ranks the line. A security step is an `exposure`. Default: `outage`. */
   readonly harm?: Harm;
